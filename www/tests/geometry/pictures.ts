@@ -44,8 +44,11 @@ export const STAGES: readonly { width: number; height?: number }[] = [
   { width: 604 },
   { width: 684 },
   { width: 784, height: 422 },
-  { width: 1216, height: 512 },
+  { width: 1216, height: 446 },
   { width: 1904 },
+  // The laboratory in windows of 844×390 and 853×480. From 1280×720 up, it scales the stage of 1216×446.
+  { width: 830, height: 200 },
+  { width: 837, height: 290 },
 ];
 /** A failure lists this many faults, unless `RAFTARIUM_FAULTS` asks for more. */
 const LISTED = Number(env.RAFTARIUM_FAULTS ?? 12);

@@ -4,7 +4,8 @@ import type { Operation, Scenario, Simulation } from "../../pkg/raftarium.js";
 import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { originOf, writesOf } from "../../src/model/describe/key-writes.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
-import { boxAround, type Size } from "../../src/picture/paint/layout.js";
+import { boxAround, type Rect, type Size } from "../../src/picture/paint/layout.js";
+import { zoomFor } from "../../src/picture/paint/stage.js";
 import { EVERY_CASE, seeds } from "../wide.js";
 import { isIn, isText, middleOf } from "./ink.js";
 import { illegible } from "./legibility.js";
@@ -191,6 +192,80 @@ test("a value leads to the entry that wrote it, until snapshots have replaced th
   expect(origin("name", "Alice", 1)).toEqual({ replica: 4, index: 2, isCertain: true });
 });
 
+/** Returns the texts that are cut short in the discs, or in the boxes after the logs. */
+function cutInStores({ texts, layout }: Drawn) {
+  const boxes = layout.storeBoxes ?? layout.replicas.map(boxAround);
+  return texts.filter(
+    ({ mark, box }) => mark.text.includes("…") && boxes.some((own) => isIn(middleOf(box), own)),
+  );
+}
+
+function shownIn({ texts }: Drawn, area: Rect | undefined) {
+  return texts.filter(({ box }) => area && isIn(middleOf(box), area)).map(({ mark }) => mark);
+}
+
+test("a single value gets the list exactly where it does not fit its disc", () => {
+  const world = ask(started({ replicas: 5 }), put("city", "Chicago"));
+  expect(listedRows(drawn(world, PHONE))).toEqual([["city", "Chicago", "all 5"]]);
+  expect(drawn(world).storeList).toBeUndefined();
+  expect(cutInStores(drawn(world))).toEqual([]);
+});
+
+test("keys that begin alike, end alike or end with a space look different", () => {
+  const path = "config/database/primary";
+  for (const keys of [
+    [`${path}/host`, `${path}/port`],
+    [`${path}/a/${path}`, `${path}/b/${path}`],
+    ["full name", "full name "],
+  ]) {
+    const world = ask(started({ replicas: 5 }), ...keys.map((key) => put(key, "Alice Smith")));
+    for (const size of [LAPTOP, COLUMN, PHONE]) {
+      const picture = drawn(world, size);
+      const shown = picture.storeList?.rows.map(({ box }) => shownIn(picture, box)[0]?.text.trim());
+      expect(new Set(shown).size, `${shown}`).toBe(2);
+      expect(size === LAPTOP && `${shown}`.includes("…"), `${shown}`).toBe(false);
+    }
+  }
+});
+
+test("a log and a disc quote a key that ends with a space", () => {
+  const picture = drawn(ask(started({ replicas: 5 }), put("x ", "1")));
+  expect(picture.texts.filter(({ mark }) => mark.text === "“x ” = 1")).toHaveLength(10);
+});
+
+test("a wide stage cuts no command short, and lists its keys in two columns", () => {
+  const world = ask(started({ replicas: 5 }), put("course", "Distributed systems"));
+  const picture = drawn(world);
+  const [term, command] = shownIn(picture, picture.grid?.cell(1, 2));
+  expect(command?.text).toMatch(/^course ?= ?Distributed systems$/);
+  expect(command?.size).toBeGreaterThan(term?.size ?? Infinity);
+  expect([term?.weight, command?.weight]).toEqual([400, 700]);
+  expect(Math.min(...picture.layout.replicas.map(({ x, r }) => x - r))).toBeLessThan(60);
+
+  ask(world, ...[..."abcdefghijklmno"].map((key) => put(key, "1")));
+  expect(listedRows(drawn(world))).toHaveLength(16);
+});
+
+test("the leader's labels have about 2 % of a window's height, and a low stage keeps them", () => {
+  const world = withValues({ replicas: 5 });
+  for (const [width, height, windowHeight] of [
+    [830, 200, 390],
+    [1216, 446, 720],
+    [1216, 635, 1024],
+    [1856, 670, 1080],
+    [3776, 1340, 2160],
+  ] as const) {
+    const zoom = zoomFor({ width, height }, 5, ARRANGEMENTS.ring);
+    const picture = drawn(world, { width: width / zoom, height: height / zoom });
+    const disc = picture.layout.replicas[leaderOf(world).id - 1];
+    const marks = shownIn(picture, disc && boxAround(disc));
+    for (const label of ["Leader", "term 1"]) {
+      const { size = 0 } = marks.find(({ text }) => text === label) ?? {};
+      expect((size * zoom) / windowHeight, `${label} at ${windowHeight}`).toBeGreaterThan(0.018);
+    }
+  }
+});
+
 const KEY_COUNTS = [0, 2, 3, 5, 9, 40, 200];
 const KEYS = ["k", "greeting", "城市", "🔑", "W".repeat(30)];
 const VALUES = [
@@ -255,14 +330,16 @@ test("random stores under partitions are legible, and the rows equal the stores"
   for (const seed of [...seeds(EVERY_CASE ? 70 : 7, 0), VALUE_CUT_IN_DISC]) {
     const world = randomWorld(seed);
     const state = stateOf(world);
-    const needsList = state.replicas.some(({ store }) => store.size > 2);
+    const hasManyKeys = state.replicas.some(({ store }) => store.size > 2);
     const stages = [PHONE, ...STAGES.filter((_, at) => (at + seed) % 3 === 0)];
     await inBothLanguages(() => {
       const pictures = inEverySize(`seed ${seed}`, ARRANGEMENTS.ring, ...pictureOf(world), stages);
       expectNoFaults(pictures, (picture) => [
         ...illegible(withJoinedPairs(picture), MAY_BE_CUT),
         ...inStoreList(picture, state),
-        ...(Boolean(picture.storeList) === needsList ? [] : ["the list is missing or needless"]),
+        ...(!picture.storeList && (hasManyKeys || cutInStores(picture).length > 0)
+          ? ["the list is missing"]
+          : []),
       ]);
     })();
     world.free();

@@ -96,9 +96,13 @@ function* inCell(drawn: Drawn, box: Box, replica: ReplicaState, index: number): 
       : [`has no mark for entry ${index}, which is in its snapshot`];
     return;
   }
-  const [term, command] = textsIn(drawn, box).filter((text) => text !== words.term_word);
-  if (term !== `${entry.term}` || (command && entry.command && !isSame(command, entry.command))) {
+  const [term = "", command] = textsIn(drawn, box);
+  const terms = [`${entry.term}`, say(words.term, { term: `${entry.term}` })];
+  if (!terms.includes(term) || (command && entry.command && !isSame(command, entry.command))) {
     yield `shows entry ${index} as ${quoted([term, command])}, not ${quoted([entry.term, entry.command])}`;
+  }
+  if (textInksIn(drawn, box).some(({ opacity }) => opacity < 1)) {
+    yield `fades entry ${index}, which costs its text the contrast that WCAG 1.4.3 requires`;
   }
   // That layout shows a crashed replica's disk, which does not know what is committed.
   const isCommitted =

@@ -178,7 +178,7 @@ test("a request's number is larger than the term of its entry", async ({ sharedP
   const sizeOf = async (text: string) =>
     (await sketchOf(cluster))?.texts.find(({ mark }) => mark.text === text)?.mark.size ??
     Number.NaN;
-  await expect.poll(async () => (await sizeOf("#2")) - (await sizeOf("1"))).toBeGreaterThan(0);
+  await expect.poll(async () => (await sizeOf("#2")) - (await sizeOf("term 1"))).toBeGreaterThan(0);
 });
 
 test("the evidence of a harm replaces the counters, and each outline's name is beside one of its voters", async ({

@@ -159,7 +159,7 @@ test("an entry that lists the voters says so", () => {
 
 test("the legend says that a cell's digit is its term", () => {
   expect(textsOf(pictureAt(partOf(3, 9), (partOf(3, 9).steps[2]?.at_us ?? 0) / 1000))).toContain(
-    "bold digit: term",
+    "small digit: term",
   );
 });
 

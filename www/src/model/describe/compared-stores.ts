@@ -1,4 +1,4 @@
-/** Compares the replicas' stores key by key, once they have more keys than a disc holds. */
+/** Compares the replicas' stores key by key. */
 import type { EntryView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
@@ -11,7 +11,6 @@ import { isBroken } from "./find-harm.js";
 import { writesOf } from "./key-writes.js";
 import type { SceneOptions } from "./options.js";
 
-const DISC_KEYS_MAX = 2;
 /** The most keys that are read from a store, because a frame waits for them. */
 const COMPARED_MAX = 1000;
 /** No stage has room for more rows. */
@@ -35,7 +34,7 @@ export function comparedStores(
   { isPlaying, isFast, speed = 0, nowMs = 0 }: SceneOptions,
 ): StoresSummary | undefined {
   const { replicas, workload } = view;
-  if (replicas.every(({ keys }) => keys <= DISC_KEYS_MAX)) {
+  if (replicas.every(({ keys }) => keys === 0)) {
     return undefined;
   }
   const asked = askedKey(view, details);

@@ -13,6 +13,8 @@ export const DOT = 0.01;
 export const MIDDLE = 0.36;
 /** The width of the outline around the letters of a label. */
 export const HALO = 3;
+/** A key keeps both its ends only if it has more letters than this, and this much room. */
+const LONG_KEY = { letters: 12, room: 64 };
 
 export abstract class Brush {
   readonly theme: Theme;
@@ -59,6 +61,18 @@ export abstract class Brush {
   /** Returns the first of some texts that is no wider than `room`. */
   firstFitting(texts: readonly string[], room: number): string | undefined {
     return texts.find((text) => this.width(text) <= room);
+  }
+
+  /** Shortens `key=value`. A key that fills the room loses its middle, because long keys often begin alike. */
+  fittedPair(text: string, room: number): string {
+    const [key = ""] = text.split("=", 1);
+    const hasLongKey = key !== text && key.length > LONG_KEY.letters && room >= LONG_KEY.room;
+    if (!hasLongKey || this.width(text) <= room || this.width(`${key}…`) <= room) {
+      return this.fitted(text, room);
+    }
+    const rest = text.slice(key.length);
+    const keyRoom = room - Math.min(this.width(rest), this.width("=…"));
+    return this.fitted(this.fittedEnds(key, keyRoom) + rest, room);
   }
 
   /** Writes a text with its capitals centred on `y`, cut short if it is wider than `room`. */

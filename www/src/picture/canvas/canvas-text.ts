@@ -118,7 +118,9 @@ export function fitEnds(ruler: Ruler, text: string, room: number): string {
   }
   const points = Array.from(text.slice(0, SHOWN_MAX));
   const ends = Array.from(text.slice(-SHOWN_MAX));
-  for (let kept = Math.min(12, points.length - 1); kept > 1; kept -= 1) {
+  // The estimate saves measuring every length.
+  const estimate = Math.ceil((points.length * room) / face.width(ruler, points.join("")));
+  for (let kept = Math.min(estimate, points.length - 1); kept > 1; kept -= 1) {
     const head = points.slice(0, Math.floor(kept / 3));
     const short = `${head.join("")}…${ends.slice(head.length - kept).join("")}`;
     if (face.width(ruler, short) <= room) {

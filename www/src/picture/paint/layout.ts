@@ -58,8 +58,6 @@ export interface Layout extends Size {
   /** The list that shows each key once. Discs and boxes then show only the key last used. */
   readonly storeList?: Rect | undefined;
 
-  /** The room that is kept for menus. */
-  readonly gutter?: Rect | undefined;
   /** The room that is kept for a harm's stamp, and for its evidence at each replica. A large ring keeps none. */
   readonly banner?: Rect | undefined;
   readonly evidence?: readonly Rect[];

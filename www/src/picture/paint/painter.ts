@@ -50,7 +50,7 @@ export function paintStill(
     scene.replicas.length,
     scene.clients.length,
     parts,
-    needsOf(scene),
+    needsOf(scene, brush),
   );
   return new Painter().paint(brush, brush, {
     scene,

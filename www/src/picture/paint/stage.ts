@@ -17,7 +17,7 @@ import type { Scene } from "../scene/scene.js";
 import type { Subject } from "../scene/subject.js";
 import type { Drawing } from "./drawing.js";
 import { hit } from "./hit.js";
-import type { Layout } from "./layout.js";
+import type { Layout, Size } from "./layout.js";
 import { type Needs, needsOf } from "./layouts/needs.js";
 import { goodHeightFor, heightFor, planStage, ringHeightIn, SIZE_MIN } from "./layouts/plan.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
@@ -29,9 +29,25 @@ import { TrafficDensity } from "./world/traffic-density.js";
 
 /** The minimum width and height at which the stage is drawn. */
 const SIDE_MIN = 60;
-const ZOOM_MAX = 1.75;
 /** A larger font scales the drawing up, but only as long as the layout keeps this width. */
 const LEAST_WIDTH = 320;
+
+/** Returns the number of CSS pixels per layout unit. `fontZoom` is the factor that the user's font calls for. */
+export function zoomFor(
+  { width, height }: Size,
+  count: number,
+  parts: StageParts,
+  fontZoom = 1,
+): number {
+  const { fullSize, largeFontHeights } = parts.style ?? DEFAULT_STYLE;
+  const fullHeight = Math.max(fullSize.height, heightFor(fullSize.width, count, parts) + 1);
+  const roomy = Math.min(width / fullSize.width, height / fullHeight);
+  const kept = largeFontHeights?.(parts).kept;
+  const legible = kept ? Math.min(fontZoom, height / kept) : fontZoom;
+  // A stage that is narrower than any layout shows a smaller picture.
+  const fitting = width < SIDE_MIN ? 1 : width / SIZE_MIN.width;
+  return Math.min(fitting, Math.max(1, roomy, legible));
+}
 
 export class Stage {
   readonly #canvas: HTMLCanvasElement;
@@ -83,13 +99,11 @@ export class Stage {
   resize(): void {
     const { clientWidth, clientHeight } = this.#canvas;
     this.#size = { width: clientWidth, height: clientHeight };
-    const { fullSize, largeFontHeights } = this.#shown.style ?? DEFAULT_STYLE;
-    const roomy = Math.min(clientWidth / fullSize.width, clientHeight / fullSize.height);
-    const kept = largeFontHeights?.(this.#shown).kept;
-    const legible = kept ? Math.min(this.#fontZoom(), clientHeight / kept) : this.#fontZoom();
-    // A stage that is narrower than any layout shows a smaller picture.
-    const fitting = clientWidth < SIDE_MIN ? 1 : clientWidth / SIZE_MIN.width;
-    this.#zoom = Math.min(fitting, Math.max(1, Math.min(ZOOM_MAX, roomy), legible));
+    this.#fit();
+  }
+
+  #fit(): void {
+    this.#zoom = zoomFor(this.#size, this.#cast.count, this.#shown, this.#fontZoom());
     this.#rescale();
     this.#layout = this.#plan();
   }
@@ -150,11 +164,11 @@ export class Stage {
     const cast = {
       count: scene.replicas.length,
       clients: scene.clients.length,
-      needs: needsOf(scene),
+      needs: needsOf(scene, new CanvasBrush(this.#ctx, this.#theme)),
     };
     if (JSON.stringify(cast) !== JSON.stringify(this.#cast)) {
       this.#cast = cast;
-      this.#layout = this.#plan();
+      this.#fit();
     }
     const layout = this.#layout;
     const { width, height } = layout;

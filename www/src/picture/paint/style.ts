@@ -69,7 +69,8 @@ export interface Overlays {
 /** The style of a picture that must explain itself, because no text accompanies it. */
 export const DEFAULT_STYLE: Style = {
   grounds: { ground: "panel", group: "faint", rows: "panel" },
-  fullSize: { width: 1280, height: 580 },
+  // The laboratory's stage has this height in a window of 720 px, so labels keep their share of larger windows.
+  fullSize: { width: 900, height: 446 },
   card: { r: 17, halfWidth: 72 },
   band: { margin: 12, top: 6, labelSize: 13 },
   hasBoldClients: false,

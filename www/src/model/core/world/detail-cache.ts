@@ -2,7 +2,9 @@
  * Caches the details that the stage shows and that the `View` lacks. Each detail costs a call into
  * the core, so it is fetched again only when it may have changed.
  */
+
 import type { ReplicaView, Simulation, View } from "../../../../pkg/raftarium.js";
+import { withVisibleParts } from "../../../base/text/notation.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { inCopy, playedTo } from "./copies.js";
@@ -76,7 +78,7 @@ export class DetailCache {
       const count = keys.findLastIndex(isNew) + 1 - from;
       const texts = this.#see((world) => world.logCommands(replica, first + from, count));
       for (const [at, text] of texts.entries()) {
-        this.#commands.set(keys[from + at] ?? "", text);
+        this.#commands.set(keys[from + at] ?? "", withVisibleParts(text));
       }
     }
     return keys.map((key) => this.#commands.get(key) ?? "");

@@ -137,7 +137,7 @@ function drawEntry(brush: Brush, box: Rect, entry: Entry): void {
     brush.bar(box.x + box.w / 4, box.y + (3 * box.h) / 4, box.w / 2, 1.5, brush.theme.muted);
   } else {
     // Without answers all entries look alike, as in the paper.
-    drawCell(brush, box, { ...entry, state: STATES[entry.fate ?? "safe"] });
+    drawCell(brush, box, { ...entry, state: STATES[entry.fate ?? "safe"] }, "bold");
   }
 }
 

@@ -210,10 +210,7 @@ function placeStamp(
   const trials = STAMP_SIZES.flatMap((size) => {
     const stamp = stampSize(brush, kind, size, width - 2 * MARGIN);
     const [x, y] = [stamp.halfWidth + MARGIN, stamp.r + MARGIN + 4];
-    const middles = STAMP_LEVELS.map((share) => ({
-      x: layout.gutter ? (layout.replicas[0]?.x ?? width / 2) : width / 2,
-      y: share * height,
-    }));
+    const middles = STAMP_LEVELS.map((share) => ({ x: width / 2, y: share * height }));
     return [...middles, { x: width - x, y }, { x, y }, { x: width / 2, y: height - y }].map(
       (at) => ({ ...stamp, ...at }),
     );

@@ -6,6 +6,7 @@
 import { type Layout, LINKED_MAX, type Size } from "../layout.js";
 import type { StageParts } from "../look.js";
 import { DEFAULT_STYLE } from "../style.js";
+import { storeWidthInDisc } from "../world/store-box.js";
 import { DISK_HEIGHTS, fitsDisks, planDisks } from "./disks.js";
 import type { Needs } from "./needs.js";
 import { planRegions, REGIONS_HEIGHTS, REGIONS_MAX } from "./regions.js";
@@ -14,6 +15,8 @@ import { planRows, rowsHeights } from "./rows.js";
 import { planListApart } from "./store-list.js";
 
 export const SIZE_MIN = { width: 240, height: 200 };
+/** The share of a memory's width that its margins and the word “store” leave. */
+const STORE_IN_MEMORY = 0.6;
 
 /** Returns the wanted layout, or the nearest one that has room. */
 export function planStage(
@@ -22,6 +25,32 @@ export function planStage(
   clients: number,
   parts: StageParts,
   needs: Needs = {},
+): Layout {
+  const layout = planKind(room, count, clients, parts, needs);
+  return (needs.storeWidth ?? 0) > storeWidthIn(layout)
+    ? planKind(room, count, clients, parts, { ...needs, hasStoreList: true })
+    : layout;
+}
+
+/** Returns the width of the box that holds a replica's store. A table of stores sets no limit. */
+function storeWidthIn({
+  replicas: [seat],
+  hasStoresInDiscs,
+  storeBoxes,
+  machines,
+}: Layout): number {
+  if (machines?.[0]) {
+    return STORE_IN_MEMORY * machines[0].memory.w;
+  }
+  return hasStoresInDiscs && seat ? storeWidthInDisc(seat.r) : (storeBoxes?.[0]?.w ?? Infinity);
+}
+
+function planKind(
+  room: Size,
+  count: number,
+  clients: number,
+  parts: StageParts,
+  needs: Needs,
 ): Layout {
   const { regions } = needs;
   // Below these sizes, rows and cells would have less than no room.
@@ -37,7 +66,7 @@ export function planStage(
     needs.hasStoreList &&
     planListApart(size, heightFor(size.width, count, parts));
   if (apart) {
-    const rest = planStage(apart.rest, count, clients, parts, { ...needs, hasStoreList: false });
+    const rest = planKind(apart.rest, count, clients, parts, { ...needs, hasStoreList: false });
     return { ...rest, ...size, storeList: apart.storeList };
   }
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {

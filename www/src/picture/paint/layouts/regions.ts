@@ -17,6 +17,8 @@ const PADDING = 0.08;
 /** Single replicas alternate between these heights, so that no message passes through one. */
 const LONE_LEVELS = { even: 0.75, odd: 0.2 };
 const CARD_INSET = 6;
+/** The room for a timer between a single replica and its region's name. */
+const TIMER = 6;
 
 export function planRegions(
   size: Size,
@@ -49,7 +51,7 @@ export function planRegions(
         rows === 1 ? LONE_LEVELS[at % 2 === 0 ? "even" : "odd"] : (place + 0.5) / ids.length;
       replicas[id - 1] = ring[place] ?? {
         x: leftOf(at) + w / 2 + aside,
-        y: y + level * h,
+        y: y + Math.max(level * h, rows === 1 ? r + TIMER : 0),
         r,
         labelX: aside < 0 ? 1 : -1,
         labelY: 0,

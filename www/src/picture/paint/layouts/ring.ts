@@ -12,14 +12,27 @@ import { planTables, tablesHeight, withStoreColumn } from "./tables.js";
 
 /** The logs are beside the ring from this width on, unless the stage is about as high as wide. */
 const BESIDE = { width: 600, aspect: 1.1 };
-/** Beside the logs, the ring takes at most this share of the width, and this multiple of its height. */
-const RING = { share: 0.57, aspect: 1.04 };
+/** Beside the logs, the ring's width is this multiple of its height, within these shares of the stage. */
+const RING = { leastShare: 0.45, share: 0.57, aspect: 1.04 };
+/**
+ * A ring of a few replicas that is lower than `height` becomes a flat ellipse, up to `width` wide. Its discs grow
+ * towards those of a ring with this `side`, which hold a role and a term.
+ */
+const LOW = {
+  count: 5,
+  height: 300,
+  aspect: 1.5,
+  width: 440,
+  oblong: 3.2,
+  side: 240,
+  growth: 1.23,
+};
 const RING_HEIGHTS = { least: 200, crowded: 250, good: 400, most: 500 };
 /** A regular pentagon with its discs is about this much less high than wide. */
 const RING_FLATNESS = 0.94;
 const STAMP_INSIDE_FROM = 370;
 const RING_MARGIN = 4;
-const TABLE = { gap: 12, margin: 16, widthMax: 820 };
+const TABLE = { gap: 12, margin: 16 };
 /** A disc's radius, as a share of the ring's shorter side, for 0 to 9 replicas. */
 const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.117, 0.105, 0.097, 0.085, 0.077];
 /** On a small stage, discs grow by up to a ninth to reach a radius at which two values are legible. */
@@ -29,7 +42,6 @@ const STORES_IN_DISCS_MAX = 5;
 /** Below the ring, tables of this height let the list show a key that differs, even if each text wraps. */
 const WITH_LIST_HEIGHT = 153;
 const OBLONG_MAX = 1.3;
-export const GUTTER = { width: 208, from: 1050 };
 
 export function planRing(
   size: Size,
@@ -50,20 +62,18 @@ export function planRing(
     const tables = planTables(inside, count, parts);
     return { ...common, ...noRing, ...tables, banner: tables.logs?.footer };
   }
-  const gutter =
-    size.width >= GUTTER.from ? { x: 0, y: 0, w: GUTTER.width, h: size.height } : undefined;
   const arrange = (stores: boolean, hasList = false): Layout => {
     const wanted = { ...parts, stores };
-    const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted, hasList);
+    const { ring, table, field } = split(size, count, wanted, hasList);
     const tables = table && (hasList ? planLogsAndList : planTables)(table, count, wanted);
     // A small ring has no room inside for the stamp of a harm.
-    const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
+    const banner =
+      ring.w < STAMP_INSIDE_FROM || ring.h < LOW.height ? tables?.logs?.footer : undefined;
     return {
       ...common,
       ...seatAll(ring, count, clients, hasLoneClient),
       ...tables,
       field,
-      gutter,
       banner,
     };
   };
@@ -107,29 +117,28 @@ function hasLargeDiscs({ replicas }: Pick<Layout, "replicas">): boolean {
   return (replicas[0]?.r ?? 0) >= STORE_RADIUS_MIN;
 }
 
-/** Divides the stage, from `left` on, between the ring and the tables. */
+/** Divides the stage between the ring and the tables. */
 function split(
   { width, height }: Size,
-  left: number,
   count: number,
   wanted: StageParts,
   hasList: boolean,
 ): { ring: Rect; table?: Rect; field: Size } {
-  const ringIn = (x: number, w: number, h: number) => ({
-    ring: { x: x + RING_MARGIN, y: RING_MARGIN, w: w - 2 * RING_MARGIN, h: h - RING_MARGIN },
-    field: { width: x + w, height: h },
+  const ringIn = (w: number, h: number) => ({
+    ring: { x: RING_MARGIN, y: RING_MARGIN, w: w - 2 * RING_MARGIN, h: h - RING_MARGIN },
+    field: { width: w, height: h },
   });
   if (!wanted.logs && !wanted.stores) {
-    return ringIn(left, width - 2 * left, height);
+    return ringIn(width, height);
   }
   if (width >= BESIDE.width && width > BESIDE.aspect * height) {
-    const room = width - left;
-    const ring = Math.round(
-      Math.max(room - TABLE.widthMax, Math.min(RING.share * room, RING.aspect * height)),
-    );
-    const x = left + ring + TABLE.gap;
+    const good = isLow({ w: RING.share * width, h: height }, count)
+      ? LOW.width
+      : RING.aspect * height;
+    const ring = Math.round(clamp(RING.leastShare * width, good, RING.share * width));
+    const x = ring + TABLE.gap;
     return {
-      ...ringIn(left, ring, height),
+      ...ringIn(ring, height),
       table: { x, y: MARGIN / 2, w: width - x - TABLE.margin, h: height - MARGIN },
     };
   }
@@ -150,8 +159,8 @@ function split(
       tablesHeight(count, wanted, "roomy"),
     ),
   );
-  const table = { x: left + MARGIN, y: height - h, w: width - left - 2 * MARGIN, h };
-  return { ...ringIn(left, width - left, height - h), table };
+  const table = { x: MARGIN, y: height - h, w: width - 2 * MARGIN, h };
+  return { ...ringIn(width, height - h), table };
 }
 
 /** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */
@@ -163,15 +172,24 @@ function seatAll(area: Rect, count: number, clientCount: number, hasLoneClient: 
   }
   const above = { ...area, h: area.h - shelfHeight(area.w, clientCount) };
   const shelved = { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
-  // A shelf for clients that are not drawn must not cost the discs their stores.
-  const isTooCostly = hasLoneClient && hasLargeDiscs(whole) && !hasLargeDiscs(shelved);
+  // A shelf for clients that are not drawn must not cost the discs their stores, or a low ring its height.
+  const isTooCostly =
+    hasLoneClient && (isLow(area, count) || (hasLargeDiscs(whole) && !hasLargeDiscs(shelved)));
   return isTooCostly && corners.length > 0 ? { ...whole, clients: corners } : shelved;
 }
 
+function isLow({ w, h }: Pick<Rect, "w" | "h">, count: number): boolean {
+  return count <= LOW.count && h < LOW.height && w >= LOW.aspect * h;
+}
+
 function seatReplicas(area: Rect, count: number) {
-  const usual = (DISC_SHARES[count] ?? 0) * Math.max(0, Math.min(area.w, area.h));
+  const isFlat = isLow(area, count);
+  const grown = isFlat ? Math.min(LOW.side, LOW.growth * area.h, area.w / LOW.aspect) : 0;
+  const usual = (DISC_SHARES[count] ?? 0) * Math.max(0, grown, Math.min(area.w, area.h));
   const r = clamp(Math.min(RADIUS.good, RADIUS.growth * usual), usual, RADIUS.most);
   const seats =
-    count > LINKED_MAX ? seatCrowd(area, count) : seatPolygon(area, count, r, OBLONG_MAX);
+    count > LINKED_MAX
+      ? seatCrowd(area, count)
+      : seatPolygon(area, count, r, isFlat ? LOW.oblong : OBLONG_MAX);
   return { ...seats, labelSize: labelSizeFor(r) };
 }

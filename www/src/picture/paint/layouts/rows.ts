@@ -15,7 +15,6 @@ import { DEFAULT_STYLE } from "../style.js";
 import { planBand } from "./clients.js";
 import type { Needs } from "./needs.js";
 import { STORE_RADIUS_MIN } from "./polygon.js";
-import { GUTTER } from "./ring.js";
 import { withStoreColumn } from "./tables.js";
 
 /**
@@ -61,6 +60,7 @@ const RADIUS_MIN = 15.5;
 const TIMER = 6;
 const AXIS_RADIUS = 30;
 const GUTTER_MAX = 170;
+const MENUS = { width: 208, from: 1050 };
 /** From this width on, the role and the term stand between a disc and its log. */
 const ROLE = { from: 900, width: 104 };
 /** The room for each character of an alias and after it, and the greatest share of a row that it takes. */
@@ -104,14 +104,14 @@ export function planRows(
     hasAxis ? Math.max(measures.radiusMax, AXIS_RADIUS) : measures.radiusMax,
   );
   // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
-  const hasMenus = roomFor.includes("menus") && width >= GUTTER.from;
+  const hasMenus = roomFor.includes("menus") && width >= MENUS.from;
   const isCrowded =
     roomFor.includes("evidence") &&
     hasEvidence &&
     measures === PHONE &&
     rowHeight < CROWDED.rowBelow;
   const { gutter: share, chipInset } = isCrowded ? CROWDED : measures;
-  const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, share * width);
+  const gutter = hasMenus ? MENUS.width : Math.min(GUTTER_MAX, share * width);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
   const y = Math.round(top + Math.max(lead, (room - count * rowHeight) / 2));
   const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
@@ -163,7 +163,6 @@ export function planRows(
             h: boardHeight - BOARD.bottom,
           }
         : undefined,
-    gutter: hasMenus ? { x: 0, y: top, w: GUTTER.width, h: height - top } : undefined,
     // The evidence is in the gutter, so that it neither hides a store nor looks like one.
     evidence: middles.map((y) => ({ ...chip, y: y - chip.h / 2 })),
   };

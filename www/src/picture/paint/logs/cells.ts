@@ -11,21 +11,19 @@ import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { termPaint } from "../../canvas/palette.js";
 import type { Entry, Log } from "../../scene/scene.js";
-import { clamp, type Rect } from "../layout.js";
+import { clamp, type Rect, sized } from "../layout.js";
 import { SHEET } from "../marks/shapes.js";
 
-/** From this height on, a narrow cell has its term above its command. */
+/** From this height on, a cell has its term above its command. Only the height decides, so a row has one style. */
 export const STACKED_HEIGHT = 27;
-/** From this size on, the word “term” is above the number. */
-const TAB = { height: 48, width: 36, wordAt: 0.23, termAt: 0.3 };
-/** The term is beside the command in a cell of this aspect. It then takes these shares of the cell. */
-const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
-/** The share of a stacked cell's height for its term. */
-const TERM_ROW = 0.56;
-/** From this size on, a stacked cell says “term 1” in a low row, so that the digit is not taken for an index or a value. */
-const CAPTION = { height: 44, width: 46, row: 0.42, digit: 0.25 };
-const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
-const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 14 };
+/** The share of a stacked cell's height for its term, and the least height of that row. */
+const TERM_ROW = { share: 0.36, least: 12 };
+/** The room around a term that is beside its command. */
+export const TERM_PADDING = 8;
+/** From this size on, a cell says “term 1”, so that the digit is not taken for an index or a value. */
+const CAPTION = { height: 38, width: 46 };
+const TERM_SIZE = { ofHeight: 0.22, alone: 0.3, bold: 0.46, ofWidth: 0.75, least: 13 };
+const COMMAND_SIZE = { ofHeight: 0.62, ofWidth: 0.94, good: 13, most: 24, plainMost: 14 };
 /** A command is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.2;
 const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
@@ -50,8 +48,11 @@ export function cellOf(
   };
 }
 
-/** A lesson hides terms until it has explained them. Then it shows them on a tab in their full colour. */
-export type TermStyle = "plain" | "on tab" | "hidden";
+/**
+ * A lesson hides terms until it has explained them. Then it shows them on a tab in their full colour.
+ * A table of given logs is about terms, so a term without a command is bold there.
+ */
+export type TermStyle = "plain" | "on tab" | "bold" | "hidden";
 
 export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle = "plain"): void {
   const { x, y, w, h } = box;
@@ -81,68 +82,46 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   if (style === "hidden") {
     writeCommand(brush, box, cell, ink);
   } else if (!command) {
-    writeTerm(brush, box, term, ink);
+    writeTerm(brush, box, term, ink, style === "bold");
     if (cell.isConfiguration) {
       // A bar on top shows that the entry changes the cluster, not the store.
       brush.bar(x + 2, y, w - 4, 2.5, brush.theme.ink);
     }
-  } else if (isBeside(brush, box, command)) {
-    const tab = { ...box, w: Math.min(BESIDE.ofHeight * h, BESIDE.ofWidth * w) };
-    const termInk = drawTab(tab.w, h, [corner, 0, 0, corner]);
-    const isNamed = h >= TAB.height && tab.w >= TAB.width;
-    if (isNamed) {
-      brush
-        .font("center", 400, 12)
-        .text(words.term_word, x + tab.w / 2, y + TAB.wordAt * h, termInk);
-    }
-    const drop = isNamed ? TAB.termAt * h : 0;
-    writeTerm(brush, { ...tab, x: x + 1, y: y + drop, h: h - drop }, term, termInk);
-    brush.faded(0.35, () => brush.bar(Math.round(x + tab.w), y + 0.2 * h, 1, 0.6 * h, ink));
-    writeCommand(brush, { ...box, x: x + tab.w, w: w - tab.w }, cell, ink);
-  } else if (style === "on tab" && h >= CAPTION.height && w >= CAPTION.width) {
-    const row = CAPTION.row * h;
-    const termInk = drawTab(w, row, [corner, corner, 0, 0]);
-    writeCaption(brush, { ...box, h: row }, term, Math.round(CAPTION.digit * h), termInk);
-    writeCommand(brush, { x, y: y + row, w, h: h - row }, cell, ink);
+  } else if (h < STACKED_HEIGHT) {
+    const tab = brush.font("center").width(term) + TERM_PADDING;
+    brush.text(term, x + tab / 2 + 0.5, y + h / 2, drawTab(tab, h, [corner, 0, 0, corner]));
+    brush.faded(0.35, () => brush.bar(Math.round(x + tab), y + 0.2 * h, 1, 0.6 * h, ink));
+    writeCommand(brush, { ...box, x: x + tab, w: w - tab }, cell, ink);
   } else {
-    const termInk = drawTab(w, TERM_ROW * h - 1, [corner, corner, 0, 0]);
-    brush
-      .font("center", 700, Math.round(TERM_SIZE.stacked * h))
-      .squeezed(term, x + w / 2, y + (TERM_ROW * h) / 2 + 0.5, termInk, w - 2);
-    writeCommand(brush, { x, y: y + TERM_ROW * h - 1.5, w, h: (1 - TERM_ROW) * h }, cell, ink);
+    const row = Math.max(TERM_ROW.least, TERM_ROW.share * h);
+    const termInk = drawTab(w, row, [corner, corner, 0, 0]);
+    const named =
+      style !== "bold" && h >= CAPTION.height && w >= CAPTION.width
+        ? [say(words.term, { term })]
+        : [];
+    brush.font("center", 400, sized(h, TERM_SIZE.ofHeight));
+    const caption = brush.firstFitting(named, w - 4) ?? term;
+    brush.squeezed(caption, x + w / 2, y + row / 2 + 1, termInk, w - 2);
+    writeCommand(brush, { x, y: y + row - 1, w, h: h - row }, cell, ink);
   }
 }
 
 /** Writes a term in the middle of a box. */
-export function writeTerm(brush: Brush, { x, y, w, h }: Rect, term: string, ink: string): void {
-  const size = clamp(
-    TEXT_MIN,
-    (TERM_SIZE.ofWidth * w) / Math.sqrt(term.length),
-    Math.max(TERM_SIZE.least, TERM_SIZE.ofHeight * h),
-  );
-  brush.font("center", 700, Math.round(size)).squeezed(term, x + w / 2, y + h / 2, ink, w - 1);
-}
-
-/** Writes a term, after the word “term” if both fit. */
-function writeCaption(
+export function writeTerm(
   brush: Brush,
   { x, y, w, h }: Rect,
   term: string,
-  size: number,
   ink: string,
+  isBold = false,
 ): void {
-  const digits = brush.font("center", 700, size).width(term);
-  const word = brush.font("left").width(`${words.term_word} `);
-  const indent = word + digits <= w - 4 ? word : 0;
-  if (indent > 0) {
-    brush.text(words.term_word, x + (w - word - digits) / 2, y + h / 2 + 1, ink);
-  }
-  brush.font("center", 700, size).squeezed(term, x + (w + indent) / 2, y + h / 2 + 1, ink, w - 2);
-}
-
-function isBeside(brush: Brush, { w, h }: Rect, command: string): boolean {
-  const fits = brush.font("center").width(command) + 4 <= (1 - BESIDE.ofWidth) * w;
-  return h < STACKED_HEIGHT || (w >= BESIDE.aspect * h && (fits || command.includes("→")));
+  const size = clamp(
+    TEXT_MIN,
+    (TERM_SIZE.ofWidth * w) / Math.sqrt(term.length),
+    isBold ? Math.max(TERM_SIZE.least, TERM_SIZE.bold * h) : TERM_SIZE.alone * h,
+  );
+  brush
+    .font("center", isBold ? 700 : 400, Math.round(size))
+    .squeezed(term, x + w / 2, y + h / 2, ink, w - 1);
 }
 
 function writeCommand(
@@ -154,11 +133,14 @@ function writeCommand(
   const isNoOp = command === "no-op";
   const isPlain = isNoOp || isConfiguration;
   const room = w - 4;
-  const weight = !isPlain && h >= TAB.height ? 700 : 400;
-  brush.font("center", weight);
+  const weight = isPlain ? 400 : 700;
+  const full = clamp(COMMAND_SIZE.good, COMMAND_SIZE.ofHeight * h, COMMAND_SIZE.most);
+  // A command loses its spaces before its letters shrink.
+  brush.font("center", weight, Math.floor(full));
   const roomy = isNoOp
     ? words.no_op
     : (brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command);
+  brush.font("center", weight);
   const hasTwoLines = isConfiguration && h >= 2 * TEXT_MIN;
   const named =
     hasTwoLines && brush.width(members.learners) <= room
@@ -171,15 +153,12 @@ function writeCommand(
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
   const lines =
     isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
-  const most = Math.min(
-    weight === 400 ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
-    (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
-  );
+  const most = isPlain ? Math.min(COMMAND_SIZE.plainMost, full / Math.sqrt(lines.length)) : full;
   const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));
   brush.font("center", weight, size, isNoOp);
   for (const [at, line] of lines.entries()) {
     brush.squeezed(
-      brush.fitted(line, SQUEEZE * room),
+      brush.fittedPair(line, SQUEEZE * room),
       x + w / 2,
       y + h / 2 + (at - (lines.length - 1) / 2) * size,
       ink,

@@ -5,7 +5,7 @@
 
 import { clamp, type LogsPlan } from "../layout.js";
 import type { LogWindow } from "../look.js";
-import { STACKED_HEIGHT } from "./cells.js";
+import { STACKED_HEIGHT, TERM_PADDING } from "./cells.js";
 import type { Pane } from "./window.js";
 
 export interface Column {
@@ -46,7 +46,9 @@ const COLUMNS_WANTED = 12;
 const COLUMNS_MIN = 3;
 /** A column with only a term: its least room around the digits, and its usual width as a share of its height. */
 const NARROW = { padding: 5, share: 0.6, least: 23, most: 36, widest: 1.3 };
-const WORDED = { padding: 6, termRoom: 15, widest: 2.7 };
+const WORDED = { padding: 6, widest: 2.7 };
+/** While entries compete for room, a command gets at most this width, or this share of the table if that is more. */
+const LONG_COMMAND = { width: 78, share: 0.25 };
 const GAP = { share: 0.08, least: 2, most: 10 };
 /** The width of a fold at either end of the table. */
 const END_FOLD = 14;
@@ -65,9 +67,17 @@ export function planColumns(
   const least = termWidth + NARROW.padding;
   const usual = clamp(NARROW.least, NARROW.share * plan.cellHeight, NARROW.most);
   const narrow = Math.max(least, Math.min(usual, Math.floor(room / COLUMNS_WANTED)));
-  const beside = plan.cellHeight < STACKED_HEIGHT ? termWidth + WORDED.termRoom : 0;
+  const beside = plan.cellHeight < STACKED_HEIGHT ? termWidth + TERM_PADDING : 0;
+  const around = WORDED.padding + beside;
+  const longest = Math.max(
+    LONG_COMMAND.width,
+    LONG_COMMAND.share * room,
+    Math.floor(room / Math.max(1, last)) - around,
+  );
   const wide =
-    commandWidth > 0 ? Math.max(usual + 1, commandWidth + WORDED.padding + beside) : undefined;
+    commandWidth > 0
+      ? Math.max(usual + 1, Math.floor(Math.min(commandWidth, longest)) + around)
+      : undefined;
   if (window.zoom === 1 && (window.first ?? 1) === 1 && last * narrow <= room) {
     // The other columns give up their comfort before a named entry loses its command.
     const named = Math.min(NAMED_MAX, new Set(needs.named).size);

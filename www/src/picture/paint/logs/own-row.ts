@@ -29,8 +29,6 @@ import { boxOf, type GridRow, type LogGrid } from "./grid.js";
 import { drawRowLabel, rowLabel } from "./row-label.js";
 import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
 
-/** The opacity of a crashed replica's entries. */
-const FROZEN = 0.8;
 /** The height of a mark below a cell. */
 const MARK_HEIGHT = 7;
 
@@ -135,14 +133,12 @@ export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: 
     drawFold(brush, { ...strip, ...fold });
     end = fold.x + fold.w;
   }
-  brush.faded(content.label.status === "crashed" ? FROZEN : 1, () => {
-    for (const [at, { x, w }] of row.columns.entries()) {
-      const cell = content.cells[at];
-      if (cell) {
-        drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.termStyle);
-      }
+  for (const [at, { x, w }] of row.columns.entries()) {
+    const cell = content.cells[at];
+    if (cell) {
+      drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.termStyle);
     }
-  });
+  }
   const ending = brush
     .font("left", 400, 12)
     .firstFitting(content.ending, strip.x + strip.w - end - 4);

@@ -8,6 +8,7 @@ import type { Store } from "../../scene/scene.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
 import { HEADER, type Rect, type StoresPlan } from "../layout.js";
+import { valueText } from "../store/phrases.js";
 import { KEY_ORDER } from "../world/store-box.js";
 import { drawName, rowLabel } from "./row-label.js";
 
@@ -42,7 +43,9 @@ export function drawStoreTable(brush: Brush, { scene, look, layout }: Picture, s
     const y = plan.y + HEADER / 2;
     brush.font("left", 400, 12).text(words.store, plan.x + 2, y, muted);
     for (const [column, key] of keys.entries()) {
-      brush.font("left", 700, 12).text(key, leftOf(column) + COLUMN.padding, y, ink, textRoom);
+      brush
+        .font("left", 700, 12)
+        .text(brush.fittedEnds(valueText(key), textRoom), leftOf(column) + COLUMN.padding, y, ink);
     }
     if (omitted > 0) {
       brush.font("right", 600).text(`+${omitted}`, plan.x + plan.w, y, muted);
@@ -94,5 +97,5 @@ export function storeRow({ x, y, w, rowHeight }: StoresPlan, place: number): Rec
 /** Returns a key's value, a dash if the store lacks the key, or an ellipsis if the scene does not say. */
 function valueIn(store: Store | undefined, key: string): string {
   const pair = store?.pairs.find((pair) => pair.key === key);
-  return pair ? pair.value || "“”" : store && store.pairs.length === store.keys ? "–" : "…";
+  return pair ? valueText(pair.value) : store && store.pairs.length === store.keys ? "–" : "…";
 }

@@ -3,13 +3,14 @@
  * differences between logs are visible. In a large cluster, replicas share rows.
  */
 import type { Brush } from "../../canvas/brush.js";
+import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import { lastIndexOf, lastTermOf, summaryOf } from "../../scene/logs.js";
 import type { LogsSummary, Scene } from "../../scene/scene.js";
 import { watchedIn } from "../../scene/subject.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
-import { clamp, HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
+import { HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
 import { FOLLOWING } from "../look.js";
 import { planColumns } from "./columns.js";
 import { LogGrid } from "./grid.js";
@@ -20,8 +21,8 @@ import { RowSharing, type SharedRow } from "./rows.js";
 import { drawSharedRow, drawSharingHint, sharedRow } from "./shared-row.js";
 import { CalmPanes, type Heads } from "./window.js";
 
-/** The room for a command. A longer one ends in an ellipsis. */
-const COMMAND = { least: 24, unknown: 48, most: 72 };
+/** The room for a command, and the size of its letters in a table that is at least `roomyFrom` wide. */
+const COMMAND = { least: 24, unknown: 48, size: 14, roomyFrom: 440 };
 /** The number of entries at the end of each log whose commands are measured. */
 const MEASURED_MAX = 40;
 
@@ -103,7 +104,7 @@ export class LogTable {
       last: heads.last,
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
-      commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, scene),
+      commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, plan, scene),
       window,
     };
     const { columns, folds, panes } = planColumns(plan, needs, (count) =>
@@ -150,19 +151,20 @@ function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
 }
 
 /** Returns the room that the logs' commands need, or 0 if their entries have none. */
-function commandWidthOf(brush: Brush, { replicas }: Scene): number {
+function commandWidthOf(brush: Brush, { area }: LogsPlan, { replicas }: Scene): number {
   if (replicas.some(({ log }) => log && !log.entries)) {
     return COMMAND.unknown;
   }
-  brush.font("center");
+  const size = area.w >= COMMAND.roomyFrom ? COMMAND.size : TEXT_MIN;
   let widest = 0;
   for (const { log } of replicas) {
     for (const { command = "", isConfiguration } of log?.entries?.slice(-MEASURED_MAX) ?? []) {
+      brush.font("center", command === "no-op" ? 400 : 700, size);
       // A configuration has shorter forms, and must not widen all other entries.
       widest = Math.max(widest, isConfiguration ? COMMAND.unknown : brush.width(command));
     }
   }
-  return widest && clamp(COMMAND.least, Math.ceil(widest), COMMAND.most);
+  return widest && Math.max(COMMAND.least, Math.ceil(widest));
 }
 
 /** Keeps only the entries around the one that matters most, or else the newest. */

@@ -2,6 +2,7 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
+import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import type { Point } from "../../canvas/hit.js";
 import type { Replica, Tally } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
@@ -13,7 +14,10 @@ import { BOTH_CAPTIONS_FROM, outsideLabels } from "../world/replicas.js";
 import { badgePlaces } from "./badges.js";
 import { SHEET } from "./shapes.js";
 
-const HALF_HEIGHT = 8.5;
+/** The size of the letters, as a share of the disc's radius. */
+const SIZE = { share: 0.26, most: 13 };
+/** The room above and below the letters. */
+const LEADING = 3;
 const PADDING = 6;
 const GLYPH = 13;
 /** The middle of a pill is this far outside its disc. */
@@ -36,6 +40,7 @@ interface Content {
 
 export interface Pill extends Content, Required<Disc> {
   readonly text: string;
+  readonly size: number;
 }
 
 /** Gives each pill its longest text and its best place that cover nothing. */
@@ -57,7 +62,8 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
         ...(layout.kind === "rows" ? badgePlaces(picture) : []),
         ...pills,
       ];
-      const forms = content.texts.map((text) => measurePill(brush, content, text));
+      const size = Math.floor(clamp(TEXT_MIN, SIZE.share * seat.r, SIZE.most));
+      const forms = content.texts.map((text) => measurePill(brush, content, text, size));
       const trials = trialsAt(seat, forms, layout);
       const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
       pills.push(...(free ? [free] : []));
@@ -108,21 +114,23 @@ function placesAround({ field, kind }: Layout, { x, y, r }: Disc, pill: Pill): P
   const middle = clamp(halfWidth + 3, x, field.width - halfWidth - 3);
   const at = (side: number) => ({ x: middle, y: y + side * (r + REACH) });
   const beside = [0, -1, 1].flatMap((line) =>
-    [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * HALF_HEIGHT + 1) })),
+    [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * pill.r + 1) })),
   );
   const [first, second] = isBelow ? [at(1), at(-1)] : [at(-1), at(1)];
   // Between regions, messages need the room above and below a disc.
   return kind === "regions" ? [first, ...beside, second] : [first, second, ...beside];
 }
 
-export function measurePill(brush: Brush, content: Content, text: string): Pill {
-  const width = brush.font("center", 700).width(text) + (content.glyph ? GLYPH : 0) + 2 * PADDING;
+export function measurePill(brush: Brush, content: Content, text: string, size = TEXT_MIN): Pill {
+  const width =
+    brush.font("center", 700, size).width(text) + (content.glyph ? GLYPH : 0) + 2 * PADDING;
   return {
     ...content,
     text,
     x: 0,
     y: 0,
-    r: HALF_HEIGHT,
+    size,
+    r: size / 2 + LEADING,
     halfWidth: width / 2,
   };
 }
@@ -187,7 +195,7 @@ export function drawPill(brush: Brush, pill: Pill): void {
     .box(x, y, w, h, r)
     .fill(surface)
     .stroke(pill.isAlarm ? danger.edge : ink, 1.5);
-  brush.font("center", 700);
+  brush.font("center", 700, pill.size);
   brush.text(text, pill.x + (glyph ? GLYPH / 2 : 0), pill.y, ink);
   if (glyph) {
     brush.shape(glyph, x + PADDING + GLYPH / 3, pill.y).stroke(ink, 1.25);

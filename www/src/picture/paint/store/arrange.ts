@@ -15,10 +15,12 @@ import { downTexts, holderTexts, newKeyText, omittedTexts, valueText } from "./p
 const SMALL = { size: 12, pitch: 17, heading: 22, padding: 7, gap: 8 };
 const LARGE = { size: 14, pitch: 20, heading: 28, padding: 12, gap: 20 };
 const PITCH_MAX = 26;
+/** A list of this width gets a second column before it omits keys. */
+const TWO_COLUMNS_FROM = 520;
 const LARGE_FROM = { w: 480, h: 200 };
 /** A key or value that is no wider than this many Chinese characters wraps before it is cut short. */
 const WHOLE = { key: 12, value: 16 };
-/** The shares of the width for the column of keys, for a long key and for a long value. */
+/** The shares of the width for the column of keys, and the least ones for a long key and a long value. */
 const SHARES = { keys: 0.42, key: 0.3, value: 0.45 };
 /** The share for a long key or value in a tight row, which also merges old values and shortens their holders. */
 const TIGHT_SHARE = 0.3;
@@ -73,7 +75,24 @@ export function arrangeList(brush: Brush, area: Rect, summary: StoresSummary): S
   const pitch = Math.min(PITCH_MAX, Math.floor((area.h - measures.heading) / (2 * summary.keys)));
   const airy =
     pitch > measures.pitch && new Arranger(brush, area, summary, { ...measures, pitch }).arrange();
-  return airy && !airy.omitted ? airy : new Arranger(brush, area, summary, measures).arrange();
+  if (airy && !airy.omitted) {
+    return airy;
+  }
+  const single = new Arranger(brush, area, summary, measures).arrange();
+  if (!single.omitted || area.w < TWO_COLUMNS_FROM) {
+    return single;
+  }
+  const double = new Arranger(brush, area, summary, { ...measures, gap: SMALL.gap }, 2).arrange();
+  const isWhole = ({ kind, text, box }: ListText) =>
+    listFont(brush, kind, measures.size).width(text) <= box.w;
+  const isBetter =
+    keysIn(double.rows).length > keysIn(single.rows).length &&
+    double.rows.every(({ texts }) => texts.every(isWhole));
+  return isBetter ? double : single;
+}
+
+function keysIn(rows: readonly ListRow[]): string[] {
+  return [...new Set(rows.map(({ key }) => key))];
 }
 
 class Arranger {
@@ -81,19 +100,27 @@ class Arranger {
   readonly #area: Rect;
   readonly #summary: StoresSummary;
   readonly #measures: typeof SMALL;
+  readonly #columns: 1 | 2;
   /** The width of a line. */
   readonly #room: number;
 
-  constructor(brush: Brush, area: Rect, summary: StoresSummary, measures: typeof SMALL) {
+  constructor(
+    brush: Brush,
+    area: Rect,
+    summary: StoresSummary,
+    measures: typeof SMALL,
+    columns: 1 | 2 = 1,
+  ) {
     this.#brush = brush;
     this.#area = area;
     this.#summary = summary;
     this.#measures = measures;
-    this.#room = area.w - 2 * this.#measures.padding;
+    this.#columns = columns;
+    this.#room = area.w / columns - 2 * this.#measures.padding;
   }
 
   arrange(): StoreList {
-    const { size, pitch, heading, gap } = this.#measures;
+    const { size, pitch, heading, padding, gap } = this.#measures;
     const summary = this.#summary;
     const area = this.#area;
     const notes = this.#notes();
@@ -110,7 +137,7 @@ class Arranger {
       summary.keys > shown.length ? omittedTexts(summary.keys - shown.length, differing) : [];
     if (omitted.length > 0) {
       const more = this.#piece("more", omitted, this.#room - title.w - gap);
-      texts.push(this.#placed(more, this.#room - more.w, area.y, heading));
+      texts.push(this.#placed(more, area.w - 2 * padding - more.w, area.y, heading));
     }
     return { summary, area, size, rows, texts, omitted: omitted[0] };
   }
@@ -134,22 +161,57 @@ class Arranger {
         (row.versions.length > 1 && chosen.every(({ key }) => key === chosen[0]?.key));
       const fitting = (mustStay ? [false, true] : [false])
         .map((isTight) => [...chosen, ...this.#drafts(row, isTight)])
-        .find((drafts) => this.#flow(drafts).every(({ box }) => box.y + box.h <= bottom));
+        .find((drafts) =>
+          this.#inColumns(this.#flow(drafts), bottom).every(({ box }) => box.y + box.h <= bottom),
+        );
       if (fitting) {
         chosen = fitting;
       } else if (chosen.length > 0) {
         break;
       }
     }
-    return this.#flow(chosen);
+    return this.#inColumns(this.#flow(chosen), bottom);
+  }
+
+  /** Moves the keys that end below `bottom` to the second column, if there is one. */
+  #inColumns(rows: ListRow[], bottom: number): ListRow[] {
+    const overflowing = rows.find(({ box }) => box.y + box.h > bottom);
+    const first = rows.find(({ key }) => key === overflowing?.key)?.box;
+    if (!first || this.#columns === 1) {
+      return rows;
+    }
+    const rise = first.y - this.#area.y - this.#measures.heading;
+    const moved = <Item extends { box: Rect }>(item: Item): Item => ({
+      ...item,
+      box: { ...item.box, x: item.box.x + first.w, y: item.box.y - rise },
+    });
+    return rows.map((row) =>
+      row.box.y < first.y ? row : { ...moved(row), texts: row.texts.map(moved) },
+    );
   }
 
   #drafts({ key, versions }: KeyRow, isTight: boolean): Draft[] {
     const { size, gap } = this.#measures;
     const room = this.#room;
+    const widest = (kind: Piece["kind"], formsOf: (version: Version) => string[]) =>
+      Math.max(...versions.map((version) => this.#piece(kind, formsOf(version)).w));
+    const shared =
+      room - 2 * gap - widest("holders", (version) => holderTexts(version, this.#summary));
+    // A long key or value takes all the room that the other one leaves.
+    const free = {
+      key:
+        shared -
+        Math.min(
+          SHARES.value * room,
+          widest("value", ({ value }) => [valueText(value)]),
+        ),
+      value: shared - this.#piece("key", [valueText(key)]).w,
+    };
     const stored = (kind: "key" | "value", text: string | undefined) => {
       const whole = this.#piece(kind, [valueText(text)]);
-      const most = isTight ? TIGHT_SHARE * room : Math.max(WHOLE[kind] * size, SHARES[kind] * room);
+      const most = isTight
+        ? TIGHT_SHARE * room
+        : Math.max(WHOLE[kind] * size, SHARES[kind] * room, free[kind]);
       const isLong = whole.w >= Math.min(Math.floor(room), WHOLE[kind] * size + 1);
       return isLong ? this.#piece(kind, [whole.text], most) : whole;
     };
@@ -210,7 +272,12 @@ class Arranger {
           return this.#placed(piece, x, y, pitch);
         });
         y += pitch;
-        return { key, versions, texts, box: { ...this.#area, y: top, h: y - top } };
+        return {
+          key,
+          versions,
+          texts,
+          box: { ...this.#area, y: top, w: this.#area.w / this.#columns, h: y - top },
+        };
       });
   }
 

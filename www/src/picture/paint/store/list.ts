@@ -43,13 +43,15 @@ function drawList(brush: Brush, { area, size, rows, texts }: StoreList): void {
     .box(area.x + 0.5, area.y + 0.5, area.w - 1, area.h - 1, 8)
     .fill(surface)
     .stroke(line);
+  const padding = (texts[0]?.box.x ?? area.x) - area.x;
+  const keys = rows.flatMap((row) => row.texts.filter(({ kind }) => kind === "key"));
   for (const row of rows) {
     drawRowGround(
       brush,
       row,
       rows.some((other) => other !== row && other.key === row.key),
     );
-    drawBranch(brush, row, texts[0]?.box.x ?? area.x, size);
+    drawBranch(brush, row, row.box.x + padding, size);
   }
   for (const text of texts) {
     write(text, text.kind === "more" ? accent.edge : text.kind === "down" ? danger.edge : ink);
@@ -58,9 +60,10 @@ function drawList(brush: Brush, { area, size, rows, texts }: StoreList): void {
     const rivals = rows.flatMap((row) => (row.key === key && row.texts !== texts ? row.texts : []));
     const agrees = versions.length === 1 && rivals.length === 0;
     for (const text of texts) {
-      if (text.kind === "value") {
+      if (text.kind === "value" || text.kind === "key") {
         const { x, y, h } = text.box;
-        brush.text(shortened(listFont(brush, "value", size), text, rivals), x, y + h / 2, ink);
+        const others = text.kind === "key" ? keys : rivals;
+        brush.text(shortened(listFont(brush, text.kind, size), text, others), x, y + h / 2, ink);
       } else {
         write(text, agrees && text.kind === "holders" ? muted : ink);
       }
@@ -68,12 +71,20 @@ function drawList(brush: Brush, { area, size, rows, texts }: StoreList): void {
   }
 }
 
-/** A long value loses its end, or its middle if another value of its key begins alike. */
+/** A long text loses its end. If it then looks like a rival, it loses its middle, or else their common beginning. */
 function shortened(brush: Brush, { text, box }: ListText, rivals: readonly ListText[]): string {
-  const looksAlike = rivals.some(
-    (rival) => brush.fitted(rival.text, box.w) === brush.fitted(text, box.w),
-  );
-  return looksAlike ? brush.fittedEnds(text, box.w) : brush.fitted(text, box.w);
+  const others = rivals.map((rival) => rival.text).filter((other) => other !== text);
+  const alike = (cut: "fitted" | "fittedEnds") =>
+    others.filter((other) => brush[cut](other, box.w) === brush[cut](text, box.w));
+  if (alike("fitted").length === 0) {
+    return brush.fitted(text, box.w);
+  }
+  const twins = alike("fittedEnds").map((other) => [...other]);
+  const letters = [...text];
+  const differs = letters.findIndex((letter, at) => twins.some((twin) => twin[at] !== letter));
+  return differs < 0
+    ? brush.fittedEnds(text, box.w)
+    : brush.fitted(`…${letters.slice(differs).join("")}`, box.w);
 }
 
 /** Shades a key's versions as one block. Dashes would not do, because in the logs they mean “not committed”. */

@@ -25,6 +25,7 @@ import {
   lineCount,
   stackedIfLong,
   storeLines,
+  storeWidthInDisc,
 } from "./store-box.js";
 
 /** The measures inside a disc, as shares of its radius. */
@@ -32,11 +33,11 @@ const SHARES = {
   height: 1.7,
   name: 0.34,
   loneName: 0.45,
-  caption: 0.25,
+  caption: 0.262,
   storeLine: 0.38,
   storeHeight: 0.86,
+  twoKeysHeight: 0.66,
   lastUsedHeight: 0.62,
-  storeWidth: 1.56,
   nameWidth: 1.5,
   termWidth: 1.6,
   roleWidth: 1.8,
@@ -48,6 +49,7 @@ const CAPTION_SIZE_MAX = 14;
 export const BOTH_CAPTIONS_FROM = 30;
 /** The least radius of a disc that holds a key above its value, besides both captions. */
 const STACKED_FROM = 38.5;
+const LONG_TERM_FROM = 32;
 const LEADING = 3;
 /** A long term is narrowed by up to this factor before it is left out. */
 const SQUEEZE = 1.35;
@@ -101,13 +103,12 @@ function drawTexts(
   const isCrashed = replica.status === "crashed";
   const storeFrom = layout.kind === "rows" ? NAMED_INSIDE : 0;
   const store = layout.hasStoresInDiscs && !isCrashed && r >= storeFrom ? replica.store : undefined;
-  const w = Math.max(4 * TEXT_MIN, SHARES.storeWidth * r);
+  const w = storeWidthInDisc(r);
   const lastUsed = store && lastUsedLines(replica, picture);
   const single = lastUsed && r >= STACKED_FROM ? stackedIfLong(brush, lastUsed, w) : lastUsed;
-  const storeRoom = Math.max(
-    2 * LINE_HEIGHT_MIN,
-    (single ? SHARES.lastUsedHeight : SHARES.storeHeight) * r,
-  );
+  // Two keys leave room for the role.
+  const share = store?.keys === 2 ? SHARES.twoKeysHeight : SHARES.storeHeight;
+  const storeRoom = Math.max(2 * LINE_HEIGHT_MIN, (single ? SHARES.lastUsedHeight : share) * r);
   const lines =
     store && (store.keys > 0 || layout.style.showsEmptyStores)
       ? (single ?? storeLines(replica, storeRoom))
@@ -136,7 +137,9 @@ function drawTexts(
     replica.term === undefined
       ? []
       : [say(words.term, { term: replica.term }), say(words.term_short, { term: replica.term })];
-  const shownTerms = isCrashed || look.hidesTerms ? [] : terms;
+  // Below two lines of a store, the long form would reach the badge of a small disc.
+  const isTight = lines !== undefined && lineCount(lines) > 1 && r < LONG_TERM_FROM;
+  const shownTerms = isCrashed || look.hidesTerms ? [] : terms.slice(isTight ? 1 : 0);
   const term =
     caption(shownTerms, 400, SHARES.termWidth) ??
     caption(shownTerms.slice(-1), 400, SQUEEZE * SHARES.termWidth);

@@ -6,12 +6,15 @@ import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import type { Pair, Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { clamp, type Rect } from "../layout.js";
+import { valueText } from "../store/phrases.js";
 
 export const KEY_ORDER = new Intl.Collator("en", { numeric: true }).compare;
 export const LINE_HEIGHT_MIN = 12;
 const LINES_MAX = 3;
 const TEXT_MAX = 20;
 const PADDING = 3;
+/** The width of a box in a disc, as a share of the radius. */
+const WIDTH_IN_DISC = 1.56;
 /** A line is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.25;
 
@@ -54,11 +57,23 @@ export function lastUsedLines(
   return { pairs: [{ key: row.key, value }], note: undefined };
 }
 
+export function storeWidthInDisc(r: number): number {
+  return Math.max(4 * TEXT_MIN, WIDTH_IN_DISC * r);
+}
+
+/** Returns the least width of a box in which none of the pairs is cut short. */
+export function boxWidthFor(brush: Brush, pairs: readonly Pair[]): number {
+  const widths = pairs.map((pair) => brush.font("center", 700).width(pairText(pair, "=")));
+  return Math.ceil(Math.max(0, ...widths) / SQUEEZE) + 2 * PADDING;
+}
+
 /** Stacks the lines if they would be cut short in a box of this width. */
 export function stackedIfLong(brush: Brush, lines: StoreLines, w: number): StoreLines {
-  const isLong = ({ key, value }: Pair) =>
-    brush.font("center", 700).width(`${key}=${value}`) > SQUEEZE * (w - 2 * PADDING);
-  return { ...lines, isStacked: lines.pairs.some(isLong) };
+  return { ...lines, isStacked: boxWidthFor(brush, lines.pairs) > w };
+}
+
+function pairText({ key, value }: Pair, sign: string): string {
+  return valueText(key) + sign + valueText(value);
 }
 
 export function lineCount({ pairs, note, isStacked }: StoreLines): number {
@@ -77,12 +92,12 @@ export function drawStoreBox(
   const count = lineCount(lines);
   const pitch = clamp(LINE_HEIGHT_MIN, (h - PADDING) / count, TEXT_MAX + 2 * PADDING);
   const room = w - 2 * PADDING;
-  const textsWith = (sign: string) => pairs.map(({ key, value }) => key + sign + (value || "“”"));
+  const textsWith = (sign: string) => pairs.map((pair) => pairText(pair, sign));
   const widest = (texts: string[]) => Math.max(1, ...texts.map((text) => brush.width(text)));
   // A long value first makes the letters smaller, then loses its spaces, and only then its end.
   brush.font("center", 700);
   const texts = lines.isStacked
-    ? pairs.flatMap(({ key, value }) => [`${key}=`, value || "“”"])
+    ? pairs.flatMap(({ key, value }) => [`${valueText(key)}=`, valueText(value)])
     : textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
   const size = Math.floor(
     clamp(
@@ -114,6 +129,6 @@ export function drawStoreBox(
   }
   brush.font("center", 700, size);
   for (const [at, text] of texts.entries()) {
-    brush.squeezed(brush.fitted(text, SQUEEZE * room), x + w / 2, lineAt(at), ink, room);
+    brush.squeezed(brush.fittedPair(text, SQUEEZE * room), x + w / 2, lineAt(at), ink, room);
   }
 }

@@ -175,7 +175,7 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
     const size = Math.floor(clamp(TEXT_MIN, fitting, NUMBER_SIZE_MAX));
     const height = size + 2;
     brush.font("left", 700, size);
-    // The tag stays above the term, which a narrow cell has at its top.
+    // The tag stays above the term, which a high cell has at its top.
     // On a low cell it would cover the command, so it goes after the cell if there is room.
     const isAfter = h < STACKED_HEIGHT && !isSkipped && brush.width(text) + 5 <= room;
     const isPacked = layout.logs !== undefined && layout.kind !== "rows" && h < STACKED_HEIGHT;
@@ -183,7 +183,9 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
       // A table under a ring has no room between its rows either, and the command matters more.
       continue;
     }
-    const top = isAfter ? y + (h - height) / 2 : y - height + (w < 2 * h ? 3 : 9);
+    const top = isAfter
+      ? y + (h - height) / 2
+      : y - height + (h >= STACKED_HEIGHT || w < 2 * h ? 3 : 9);
     const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush
       .box(left, top, brush.width(text) + 5, height, 4)
