@@ -89,7 +89,7 @@ test("the sentence names the awaited entry, and each step names its event", asyn
   await expect(status).toHaveText(/^Just now: A message arrives: .* to R2.* commit/);
   const event = await status.innerText();
   await button(cluster, "Step back").click();
-  await expect(status).toHaveText(event.replace("Just now:", "Undone:"));
+  await expect(status).toHaveText(event.replace("Just now:", "Next:"));
   await expect(sentence).toContainText("needs a majority");
 });
 
@@ -112,12 +112,12 @@ test("at the level steps, a step over the user's action names it, and the future
   await expect(undone).toBeHidden();
   await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
   await button(cluster, "Step back").click();
-  await expect(status).toHaveText("Undone: R3 crashes.");
+  await expect(status).toHaveText("Next: R3 crashes.");
   await button(cluster, "Step forward").click();
   await expect(status).toHaveText("Just now: R3 crashes.");
   await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
   await button(cluster, "Step back").click();
-  await expect(status).toHaveText(/^Undone: .*x = 3/);
+  await expect(status).toHaveText(/^Next: .*x = 3/);
   await goTo(cluster, 250_000);
   const [whole, dashed] = [await boxOf(cluster.locator("raft-scrubber")), await boxOf(undone)];
   expect((dashed.x - whole.x) / whole.width).toBeCloseTo(0.25);

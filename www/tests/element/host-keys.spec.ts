@@ -34,6 +34,7 @@ test("the host gets only the keys that a tag does not use", async ({ page }) => 
   expect(await passed("PageDown PageUp Control+k Escape")).toBe("PageDown PageUp Control k Escape");
   await replica(cluster, 1).focus();
   expect(await passed("ArrowRight . q")).toBe("q");
+  expect(await passed("PageDown PageUp Control+z")).toBe("PageDown PageUp Control z");
   await page.locator("raft-logs input").first().focus();
   expect(await passed("n 1 PageDown")).toBe("PageDown");
   await page.getByRole("button", { name: "Take over from here" }).focus();

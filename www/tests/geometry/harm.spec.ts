@@ -3,7 +3,7 @@ import { test } from "@playwright/test";
 import type { Harm } from "../../src/picture/scene/harm.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, sceneNow } from "./moments.js";
-import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize } from "./pictures.js";
+import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize, STAGES } from "./pictures.js";
 
 const HARM: Harm = {
   kind: "committed_lost",
@@ -16,11 +16,13 @@ test(
   inBothLanguages(() => {
     for (const count of [3, 5, 7]) {
       const partition = sceneNow(MOMENTS["a partition"](count));
+      // The lowest stage has room for evidence only among five replicas.
+      const stages = STAGES.filter(({ height }) => count <= 5 || height !== 200);
       for (const replica of [2, 3]) {
         const harm = { ...HARM, wrong: HARM.wrong && { ...HARM.wrong, replica } };
         const scene = { ...partition, harm };
         const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name) =>
-          inEverySize(name, ARRANGEMENTS[name], scene),
+          inEverySize(name, ARRANGEMENTS[name], scene, {}, stages),
         );
         expectNoFaults(pictures, illegible);
       }

@@ -18,7 +18,7 @@ import {
 import { boxOf, overlap } from "../looks.js";
 import { showTab } from "../menus.mjs";
 
-test("the keys work wherever no field has the focus, and the page stays where it is", async ({
+test("characters are shortcuts only inside the cluster, and the page stays where it is", async ({
   page,
 }) => {
   const cluster = await openPage(page);
@@ -26,6 +26,10 @@ test("the keys work wherever no field has the focus, and the page stays where it
   await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   expect(await page.evaluate(() => scrollY)).toBe(0);
   const { events } = await view(cluster);
+  await page.getByRole("link", { name: "For teachers" }).first().focus();
+  await page.keyboard.press("+");
+  expect(await call(cluster, (element) => element.speed)).toBe(1 / 10);
+  await cluster.getByRole("button", { name: "Play", exact: true }).focus();
   await page.keyboard.press(".");
   await expect.poll(async () => (await view(cluster)).events).toBe(events + 1);
   await page.keyboard.press("+");
@@ -44,7 +48,6 @@ test("the keys work wherever no field has the focus, and the page stays where it
   await cluster.getByRole("tab", { name: "Events" }).focus();
   await page.keyboard.press("Space");
   expect(await call(cluster, (element) => element.playing)).toBe(false);
-  await page.locator("body").evaluate(() => (document.activeElement as HTMLElement).blur());
   await page.keyboard.press("?");
   await expect(cluster.getByRole("dialog", { name: "Help" })).toBeVisible();
 });

@@ -9,7 +9,7 @@ import type { State } from "../../model/core/state.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";
 import { Places } from "./places.js";
-import { lessonFragment, openLesson } from "./sections.js";
+import { lessonFragment, needsDownload, openLesson } from "./sections.js";
 
 /**
  * The minimum time between updates of the address after an action, or after a change of the view
@@ -57,6 +57,8 @@ export class AddressBar {
    * kept so that the user can correct it.
    */
   #mode: "writing" | "opening" | "faulty" = "writing";
+  /** True while the address names a lesson that is not loaded. The cluster shown meanwhile must not replace it. */
+  #awaitsLesson = false;
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
@@ -89,10 +91,15 @@ export class AddressBar {
       cluster.scenario = location.hash;
     } else if (sectionOf(location) === "learn") {
       this.#written = location.hash;
-      openLesson(location.hash, cluster);
+      this.#openLesson(location.hash);
     } else if (isAway() && !cluster.hasAttribute("scenario")) {
       openLesson("", cluster);
     }
+  }
+
+  #openLesson(fragment: string): void {
+    this.#awaitsLesson = needsDownload(fragment, this.#cluster);
+    openLesson(fragment, this.#cluster);
   }
 
   /** Shows a section as the reader left it. */
@@ -124,13 +131,18 @@ export class AddressBar {
     if (isAway()) {
       this.#put(`#${section}`, "pushState");
       this.#writeAfter(0);
+    } else if (section !== document.body.dataset.section && this.#next === "replaceState") {
+      // The section that is left keeps its entry, so that Back returns to the reader's work.
+      this.#write();
+      this.#next = "pushState";
+      this.#writeAfter(0);
     }
     this.#places.show(section);
   }
 
   leaving(): void {
     // Pending changes to the old world belong to the current history entry.
-    if (this.#planned && this.#mode !== "opening") {
+    if (this.#planned && this.#mode !== "opening" && !this.#awaitsLesson) {
       this.#write();
     }
     this.#next = this.#mode === "opening" ? "replaceState" : "pushState";
@@ -182,7 +194,7 @@ export class AddressBar {
     this.#places.show(section);
     const isLesson = section === "learn" && !isLinkText(hash);
     if (isLesson) {
-      openLesson(hash, this.#cluster);
+      this.#openLesson(hash);
     } else if (isLinkText(hash)) {
       // The opening may be shown before any cluster has loaded, and would then cover the link's cluster.
       this.#cluster.controller.set({ coursePage: undefined });
@@ -217,6 +229,13 @@ export class AddressBar {
       return;
     }
     const learns = document.body.dataset.section === "learn";
+    if (learns && this.#awaitsLesson) {
+      this.#next = "replaceState";
+      if (!controller.guide.school.isLoaded || !controller.run) {
+        return;
+      }
+    }
+    this.#awaitsLesson = false;
     const address = learns
       ? { fragment: lessonFragment(controller), whole: true }
       : controller.sharing.address();

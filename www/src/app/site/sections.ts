@@ -130,6 +130,12 @@ export function lessonFragment({ state, guide: { school } }: GuidedController): 
     : undefined;
 }
 
+/** True if a fragment names a lesson that is not loaded yet. */
+export function needsDownload(fragment: string, { controller }: RaftCluster): boolean {
+  const destination = destinationIn(fragment.replace(/^#learn\./, ""));
+  return destination !== undefined && !controller.guide.school.chapters[destination.chapter];
+}
+
 /**
  * Opens the lesson, page or exercise that a fragment names. The default is lesson 1, or the list of
  * lessons for a returning learner.

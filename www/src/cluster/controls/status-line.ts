@@ -12,7 +12,7 @@ export function statusLine(state: State, hasControls: boolean) {
   const text = isAboutPlayback && !hasControls ? undefined : state.statusLine?.text;
   const label =
     kind === "step_forwards" || kind === "step_back"
-      ? html`<b>${kind === "step_back" ? words.undone : words.just_now}</b>${space()}`
+      ? html`<b>${kind === "step_back" ? words.comes_next : words.just_now}</b>${space()}`
       : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
   return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${!text || kind === "moment"} ${scrollable()}>${label}${text}</p>`;

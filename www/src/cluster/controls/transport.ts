@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { COMMANDS, type Command, RESTART_FIGURE } from "../../model/core/commands.js";
 import { commandButton } from "../ui/command-button.js";
-import { pauseIcon, playIcon, restartIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
+import { pauseIcon, playIcon, restartIcon, stepBackIcon, stepIcon, undoIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
@@ -16,7 +16,7 @@ export class RaftTransport extends Part {
     width: { attribute: false },
     hasSwitch: { attribute: false },
   };
-  static override readonly draws = ["shown", "playing"] as const;
+  static override readonly draws = ["shown", "playing", "panel"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
   /** True to offer “Start again”. */
@@ -46,6 +46,9 @@ export class RaftTransport extends Part {
       }
       .play {
         min-width: 6rem;
+      }
+      .undo {
+        padding: 0 0.5rem;
       }
       .pace {
         grid-column: 3;
@@ -93,9 +96,17 @@ export class RaftTransport extends Part {
       return html`<div class="buttons">${play} ${restart}</div>
         <p class="pace"><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></p>`;
     }
+    // Beside the panel, the timeline needs the room of the word.
+    const named = controller.state.panel === "closed";
+    const undo = commandButton(COMMANDS.undo, controller, {
+      icon: undoIcon,
+      kind: "undo quiet",
+      named,
+    });
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)} ${restart}
+        ${controller.hasExplain && this.width === "window" ? undo : nothing}
       </div>
       ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .hasSwitch=${this.hasSwitch}></raft-time-menu>` : nothing}
     `;

@@ -12,6 +12,7 @@ export const playIcon = icon("M7 4.5v15l12-7.5z");
 export const pauseIcon = icon("M6 5h4v14H6zm8 0h4v14h-4z");
 export const stepIcon = icon("M5 5v14l9-7zm11 0h3v14h-3z");
 export const stepBackIcon = icon("M19 5v14l-9-7zM8 5H5v14h3z");
+export const undoIcon = icon("M9 3v4h5a6.5 6.5 0 0 1 0 13H7v-2h7a4.5 4.5 0 0 0 0-9H9v4L3 8z");
 export const previousMarkIcon = icon(
   "M4 5h2v14H4zm15.5 0L14 12l5.5 7h-3L11 12l5.5-7zm-6 0L8 12l5.5 7h-3L5 12l5.5-7z",
 );

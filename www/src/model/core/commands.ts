@@ -227,6 +227,11 @@ export const COMMANDS = {
       }
     },
   },
+  undo: {
+    ...named("undo"),
+    enabled: ({ run }) => Boolean(run?.interventionsUntil(Infinity).length),
+    run: (controller) => controller.undo(),
+  },
   undoSetting: {
     ...named("undo_setting", "u"),
     enabled: ({ undoable }) => undoable.length > 0,

@@ -35,6 +35,7 @@ import { announceNewBranches } from "./time/new-branch.js";
 import { Sharing } from "./time/sharing.js";
 import { Steps } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
+import { undoLastAction } from "./time/undo.js";
 import { Tour } from "./tour/tour.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
@@ -213,6 +214,12 @@ export class Controller extends Store {
 
   withWorld(use: (run: RunningWorld) => void): boolean {
     return this.#actions.withWorld(use);
+  }
+
+  /** Returns to just before the last action, paused, on a branch without it. @internal */
+  undo(): void {
+    const { pace, session } = this;
+    undoLastAction({ status: this.#status, actions: this.#actions, pace, session });
   }
 
   undoSetting(): void {

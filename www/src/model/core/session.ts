@@ -6,7 +6,7 @@
  * element. The code therefore checks after each event that its world is still the current one.
  */
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
-import type { Notice, View } from "../../../pkg/raftarium.js";
+import type { Notice, Recording, View } from "../../../pkg/raftarium.js";
 import { givenUp, howFar, loadingText, shownError } from "../../base/text/failures.js";
 import { inEnglish } from "../../base/text/language.js";
 import { count } from "../../base/text/names.js";
@@ -202,6 +202,11 @@ export class Session implements Resident {
     const { failure = before.failure, givenUp = before.givenUp } = store.state;
     store.set({ failure, givenUp });
     return false;
+  }
+
+  /** Replaces the world with a changed recording of it. The source stays, for “Start again”. @internal */
+  replace(recording: Recording): void {
+    this.#begin(RunningWorld.open(this.#uses.store.platform, recording));
   }
 
   // --- in and out of the page ---

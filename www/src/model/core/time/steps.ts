@@ -53,13 +53,13 @@ export class Steps {
 
   /** Goes back one event. */
   back(): void {
-    this.#undo((run) => run.now.events);
+    this.#backBefore((run) => run.now.events);
   }
 
   /** Goes back to just before the last event that changed the picture. */
   backVisibly(): void {
     const { store } = this.#uses;
-    this.#undo((run) => {
+    this.#backBefore((run) => {
       const { events, replicas } = run.call("view");
       if (store.state.seeking || events === 0) {
         return events;
@@ -81,7 +81,7 @@ export class Steps {
   }
 
   /** Goes back to just before the event whose number `choose` returns. */
-  #undo(choose: (run: RunningWorld) => number): void {
+  #backBefore(choose: (run: RunningWorld) => number): void {
     const { live, status, actions, time } = this.#uses;
     actions.withWorld((run) => {
       const events = choose(run);
@@ -94,7 +94,7 @@ export class Steps {
       };
       time.seek({ to: { events: Math.max(events - 1, 0) } });
       if (events === 0) {
-        status.show(words.nothing_to_undo);
+        status.show(words.at_the_start);
       } else {
         this.#afterSeek(describe);
       }

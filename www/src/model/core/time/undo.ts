@@ -1,0 +1,72 @@
+/**
+ * Takes back the last action of the shown branch. The core starts a branch only with an action, so the
+ * branch without one is added to the recording, which is then replayed.
+ */
+import words from "../../../../../src/text/en/status.json" with { type: "json" };
+import type { Intervention, Moment, Recording } from "../../../../pkg/raftarium.js";
+import { actionText } from "../../../base/text/actions.js";
+import { directPutText, joinPuts } from "../../../base/text/events/direct-puts.js";
+import { say } from "../../../base/text/say.js";
+import type { Uses } from "../modules.js";
+
+export function undoLastAction({
+  status,
+  pace,
+  actions,
+  session,
+}: Uses<"status" | "pace" | "actions" | "session">): void {
+  actions.withWorld((run) => {
+    const last = lastAction(run.call("recording").interventions ?? [], run.scenario.timing.tick_us);
+    if (!last) {
+      status.show(words.no_action);
+    } else if (run.call("branches").room === 0) {
+      status.show(words.no_room_to_undo);
+    } else {
+      pace.pause();
+      session.replace(forkedAt(run.call("tree"), last.before));
+      status.show(say(words.action_undone, { action: last.text }), "undone");
+    }
+  });
+}
+
+/** Describes the last action, and finds the moment before it. One click may have made several interventions. */
+function lastAction(done: readonly Intervention[], tickUs: number) {
+  const joined = joinPuts(done, ({ action }) => action);
+  const last = joined.pop();
+  if (!last) {
+    return undefined;
+  }
+  const previous = joined.at(-1);
+  const keptUntil = joined.at(previous && prepares(previous, last) ? -2 : -1)?.after_events ?? -1;
+  const first = done.find(({ after_events }) => after_events > keptUntil) ?? last;
+  return {
+    before: { events: first.after_events, at_us: first.at_us },
+    text: last.put ? directPutText(last.put) : actionText(last.action, tickUs),
+  };
+}
+
+/** True if the form has aimed the user's client for a request. */
+function prepares(one: Intervention, next: Intervention): boolean {
+  return one.at_us === next.at_us && "mislead" in one.action && "request" in next.action;
+}
+
+/** Returns the recording with a new, empty branch, which leaves the shown one at a moment and is shown instead. */
+function forkedAt(tree: Recording, moment: Moment): Recording {
+  const old = tree.branches ?? [];
+  // The first branch has the number 0, and is not in the list.
+  const ownerOf = (number: number): number => {
+    const branch = old[number - 1];
+    return branch && branch.left_at.events >= moment.events ? ownerOf(branch.parent) : number;
+  };
+  const fork = { parent: ownerOf(tree.shown?.branch ?? 0), left_at: moment, interventions: [] };
+  // The branches of earlier undos are dropped if they were never used, so that they don't pile up.
+  const kept = old.filter(
+    ({ name, interventions }, at) =>
+      name || interventions.length > 0 || [...old, fork].some(({ parent }) => parent === at + 1),
+  );
+  const branches = [...kept, fork].map((branch) => {
+    const parent = old[branch.parent - 1];
+    return { ...branch, parent: parent ? kept.indexOf(parent) + 1 : 0 };
+  });
+  return { ...tree, branches, shown: { branch: branches.length, ...moment } };
+}

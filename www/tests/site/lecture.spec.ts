@@ -1,0 +1,80 @@
+/** The keys of a lecturer, and the way back to her work. */
+import { afterTimers, call, expect, openElected, test, view } from "../cluster.js";
+
+test("after a mouse click, Space pauses, a clicker steps, and Ctrl+Z undoes", async ({ page }) => {
+  const cluster = await openElected(page);
+  const actions = () =>
+    call(cluster, (element) => element.simulation?.recording().interventions?.length ?? 0);
+  const events = async () => (await view(cluster)).events;
+  const put = cluster.getByRole("button", { name: "Put", exact: true });
+  await put.click();
+  await call(cluster, (element) => element.controller.play());
+  const made = await actions();
+  await page.keyboard.press("Space");
+  await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  expect(await actions()).toBe(made);
+
+  const paused = await events();
+  await page.keyboard.press("PageDown");
+  await expect.poll(events).toBeGreaterThan(paused);
+  const stepped = await events();
+  await page.keyboard.press("PageUp");
+  await expect.poll(events).toBeLessThan(stepped);
+
+  await cluster.getByLabel("key", { exact: true }).press("Control+z");
+  expect(await actions()).toBe(made);
+  await put.press("Control+z");
+  expect(await actions()).toBe(0);
+
+  // A button that the keyboard has focused keeps the space bar.
+  for (const key of ["Tab", "Shift+Tab", "Space"]) {
+    await page.keyboard.press(key);
+  }
+  await expect.poll(actions).toBe(made);
+  await cluster.getByRole("button", { name: "Undo", exact: true }).click();
+  expect(await actions()).toBe(0);
+
+  await put.click();
+  await page.getByRole("link", { name: "Learn", exact: true }).click();
+  await expect(page).toHaveURL(/#learn/);
+  await page.goBack();
+  await expect(page).toHaveURL(/#run\./);
+  await expect.poll(actions).toBe(made);
+});
+
+test("a clicker leads from the opening of lesson 1 to its rule, and back", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("#learn.lesson-1");
+  await expect(async () => {
+    await page.keyboard.press("PageDown");
+    const kind = await call(
+      page.locator("raft-cluster"),
+      (element) => element.controller.state.coursePage?.kind,
+    );
+    expect(kind).toBe("end");
+  }).toPass({ intervals: [50] });
+  await expect(page.locator("raft-lessons .back")).toBeVisible();
+  await page.keyboard.press("PageUp");
+  await expect(page.locator("raft-guide .big")).toBeVisible();
+});
+
+test("a lesson's address stays while the lessons load, and gets no second entry", async ({
+  page,
+}) => {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/chapters-*", async (route) => {
+    await released;
+    await route.fallback();
+  });
+  await page.goto("#learn.lesson-3", { waitUntil: "commit" });
+  await page.waitForFunction(() => document.querySelector("raft-cluster")?.simulation);
+  await afterTimers(page, 600);
+  expect(await page.evaluate(() => location.hash)).toBe("#learn.lesson-3");
+  const entries = await page.evaluate(() => history.length);
+  release();
+  await expect(page).toHaveURL(/#learn\.lesson-3\.\d/);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
+});

@@ -1,0 +1,55 @@
+/** “Undo” takes back one action of the user, on a branch of its own. */
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { expect } from "../cluster.js";
+import { test } from "../laboratory/model.js";
+
+test("an undone crash does not happen again, also after a reload, and its branch stays", ({
+  lab,
+}) => {
+  const leader = lab.elect();
+  const { source } = lab.controller;
+  const before = [lab.view.now_us, lab.simulation.digest()];
+  expect(COMMANDS.undo.enabled(lab.controller.state)).toBe(false);
+  lab.apply({ crash: { replica: leader } });
+  lab.playUntil(() => lab.view.now_us > 1_000_000);
+  lab.controller.play();
+  lab.controller.undo();
+  lab.drawFrame();
+  expect([lab.view.now_us, lab.simulation.digest()]).toEqual(before);
+  expect(lab.controller.state).toMatchObject({
+    playing: false,
+    source,
+    statusLine: { kind: "undone" },
+  });
+  lab.reload();
+  lab.playUntil(() => lab.view.now_us > 2_000_000);
+  expect(lab.view.leader).toBe(leader);
+  expect(lab.simulation.branches().branches.map(({ interventions }) => interventions)).toEqual([
+    1, 0,
+  ]);
+});
+
+test("each undo takes back one click, however many actions that click made", ({ lab }) => {
+  const leader = lab.elect();
+  const clicks = [
+    () => lab.submit({ put: { key: "x", value: "1" } }),
+    () => lab.controller.requests.putHere(leader),
+    () => lab.apply({ crash: { replica: 4 } }),
+    () => lab.apply({ crash: { replica: 5 } }),
+  ];
+  // Each round keeps its actions on a branch, and only one branch is empty.
+  for (const branches of [2, 3, 4]) {
+    const digests = clicks.map((click) => {
+      const before = lab.simulation.digest();
+      click();
+      lab.drawFrame();
+      return before;
+    });
+    for (const digest of [...digests.toReversed(), digests[0]]) {
+      lab.controller.undo();
+      lab.drawFrame();
+      expect(lab.simulation.digest()).toBe(digest);
+    }
+    expect(lab.simulation.branches().branches).toHaveLength(branches);
+  }
+});
