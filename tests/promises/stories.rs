@@ -1,6 +1,6 @@
 //! Stories, runs that were taken over from them, and a run with rules, as commit bc2af024 saved them. Each has a file
 //! and a link, and `printed.jsonl` has what that commit printed for both, except for sentences. Version 0.6.0
-//! saved the stories from `figure-11` on, and the folder `0.6.0`.
+//! saved the stories from `figure-11` on, and the folder `0.6.0`. Commit ec922bae saved the run `fixes`.
 
 use std::fs::read_to_string;
 
@@ -50,7 +50,7 @@ fn stories_have_the_same_results_and_their_links_hold_the_whole_text() {
 #[test]
 fn runs_with_rules_replay_exactly_from_their_files_and_links() {
     let runs = saved_in("with-rules");
-    assert_eq!(runs.len(), 3);
+    assert_eq!(runs.len(), 4);
     for (path, printed) in runs {
         let [file, link] = ["json", "link"].map(|extension| {
             let file = format!("{path}.{extension}");
