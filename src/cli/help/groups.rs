@@ -33,6 +33,9 @@ const GROUPS: &[(&str, &[&str])] = &[
 /// The summary of the subcommand `help`, which Clap adds only when it parses the arguments.
 const HELP_SUMMARY: &str = "Explain a command and all its options";
 
+/// The advice for a user who typed `cargo run` to see a cluster.
+const PAGE: &str = "To open the web page, run `cargo xtask serve` in the source's folder.";
+
 /// Returns the layout of the program's help. Clap does not wrap a layout, so each summary must fit on its line.
 pub(super) fn template(program: &Command) -> String {
     let styles = program.get_styles();
@@ -47,7 +50,7 @@ pub(super) fn template(program: &Command) -> String {
         }
         text.push('\n');
     }
-    format!("{text}{heading}Options:{heading:#}\n{{options}}{{after-help}}")
+    format!("{text}{heading}Options:{heading:#}\n{{options}}\n\n{PAGE}{{after-help}}")
 }
 
 #[cfg(test)]

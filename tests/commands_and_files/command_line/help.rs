@@ -20,6 +20,11 @@ fn subcommands() -> Vec<String> {
 }
 
 #[test]
+fn the_help_says_how_to_open_the_page() {
+    assert!(help_in_80_columns(&["-h"]).contains("cargo xtask serve"));
+}
+
+#[test]
 fn every_help_wraps_and_begins_with_examples() {
     let names = subcommands();
     assert_eq!(names[0], "judge");
