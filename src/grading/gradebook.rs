@@ -5,7 +5,9 @@ use std::ops::Range;
 
 use super::class::{Class, Source};
 use super::columns::TableKind;
+use super::earlier::StudentRows;
 use super::entry::Entry;
+use super::marks::Marks;
 use super::number::letters;
 use super::points::Points;
 use super::student::GradedStudent;
@@ -121,20 +123,17 @@ impl Target {
         })
     }
 
-    /// Withholds the points of a student whom the table marks as excused, so that the mark stays.
-    pub(super) fn keep_excused(&self, class: &Class, student: &mut GradedStudent) {
-        if let (Some(main), Some(row), Some(column)) = (class.main(), student.row, self.column) {
-            let old = main.table.rows[row].cell(column);
-            if ["ex", "excused"].contains(&&*old.to_lowercase()) {
-                student.points = None;
-                student.review(format!("excused: “{old}” stays unless you enter points"));
-            }
+    pub(super) fn marks<'a>(&self, class: &'a Class) -> Marks<'a> {
+        Marks {
+            main: class.main(),
+            column: self.column,
         }
     }
 
     /// Returns the warnings that the teacher should read before importing the table.
     pub(super) fn warnings(&self, class: &Class, students: &[GradedStudent]) -> Vec<String> {
-        let (mut warnings, heading) = (Vec::new(), &self.heading);
+        let mut warnings = self.marks(class).warnings(&self.heading, students);
+        let heading = &self.heading;
         let Some(main) = class.main() else {
             return warnings;
         };
@@ -176,25 +175,6 @@ impl Target {
                 ));
             }
         }
-        let had_other_value = |student: &&GradedStudent| {
-            let old = student
-                .row
-                .zip(self.column)
-                .map(|(row, column)| main.table.rows[row].cell(column));
-            let old = old.filter(|old| old.contains(char::is_alphanumeric));
-            old.is_some_and(|old| {
-                student
-                    .points
-                    .is_some_and(|points| Points::parse(old) != Some(points))
-            })
-        };
-        let replaced: Vec<_> = students.iter().filter(had_other_value).collect();
-        if !replaced.is_empty() && main.columns.kind != TableKind::CanvasQuiz {
-            warnings.push(format!(
-                "Earlier values in “{heading}” are replaced: {}.",
-                names(&replaced)
-            ));
-        }
         let missing: Vec<_> = students
             .iter()
             .filter(|student| student.row.is_none())
@@ -211,9 +191,9 @@ impl Target {
     /// Returns the table with the points, in UTF-8.
     pub(super) fn write(&self, class: &Class, students: &[GradedStudent]) -> String {
         match class.main() {
-            Some(main) if self.converts_quiz => self.for_canvas(main, students),
+            Some(main) if self.converts_quiz => self.for_canvas(class, main, students),
             Some(main) => self.fill(class, main, students),
-            None => self.new_table(students),
+            None => self.new_table(class, students),
         }
     }
 
@@ -237,6 +217,31 @@ impl Target {
             always: computed.clone(),
             computed,
         }
+    }
+
+    /// Returns the students of the table that [`write`](Self::write) returns. A student who is left out has no cells.
+    pub(super) fn rows(&self, class: &Class, students: &[GradedStudent]) -> StudentRows {
+        let Some(main) = class.main() else {
+            return StudentRows::labelled(students.iter().map(|student| &student.label));
+        };
+        let students = students.iter().zip(&class.matched.students);
+        let cells = students.map(|(student, matched)| match student.row {
+            Some(row) if self.converts_quiz => {
+                canvas_cells(&main.table, row).map(String::from).into()
+            }
+            Some(row) => main.table.rows[row].cells.clone(),
+            None if main.columns.kind == TableKind::Other => {
+                new_row(main, student, &matched.entries[0])
+            }
+            None => Vec::new(),
+        });
+        let mut rows = StudentRows::like(main, cells.collect());
+        if self.converts_quiz {
+            // `CANVAS_COLUMNS` begins with the name and three ids.
+            rows.name = vec![0];
+            rows.identifiers = vec![1, 2, 3];
+        }
+        rows
     }
 
     /// Returns the teacher's table with the points filled in, and with only one row for each student. All
@@ -293,8 +298,9 @@ impl Target {
                 continue;
             }
             let is_title = table.heading.is_some_and(|heading| index < heading);
-            let value = match student.and_then(|student| student.points) {
-                Some(points) => Some(points.text(mark)),
+            let value = match student.and_then(|student| self.marks(class).new_mark(student, mark))
+            {
+                Some(points) => Some(points),
                 None if self.column.is_some() || is_title => None,
                 None if table.heading == Some(index) => Some(self.heading.clone()),
                 None if !row.is_student && row.is_points_possible() => Some(self.total.text(mark)),
@@ -322,15 +328,14 @@ impl Target {
             if has_end_mark {
                 cells[table.width - 1] = "#".into();
             }
-            let points = student.points.map(|points| points.text(mark));
+            let points = self.marks(class).new_mark(student, mark);
             add(cells, Some(points.unwrap_or_default()));
         }
         text
     }
 
     /// Converts a Canvas quiz report to a table with the students' points that Canvas's gradebook can import.
-    fn for_canvas(&self, quiz: &Source, students: &[GradedStudent]) -> String {
-        let sources = CANVAS_COLUMNS.map(|(_, source)| quiz.table.columns_among(source).next());
+    fn for_canvas(&self, class: &Class, quiz: &Source, students: &[GradedStudent]) -> String {
         let mut text = String::new();
         let mut add = |values: [&str; 5], points: &str| {
             text.push_str(&record(values.into_iter().chain([points])));
@@ -338,10 +343,10 @@ impl Target {
         add(CANVAS_COLUMNS.map(|(heading, _)| heading), &self.heading);
         add(["Points Possible", "", "", "", ""], &self.total.text('.'));
         for student in students {
-            if let Some(row) = student.row.map(|row| &quiz.table.rows[row]) {
+            if let Some(row) = student.row {
                 add(
-                    sources.map(|column| column.map_or("", |column| row.cell(column))),
-                    &student.points_text(),
+                    canvas_cells(&quiz.table, row),
+                    &self.marks(class).new_mark(student, '.').unwrap_or_default(),
                 );
             }
         }
@@ -350,7 +355,7 @@ impl Target {
 
     /// Returns a new table with each student's name, points, result, notes and code. It is used if the input
     /// has no table.
-    fn new_table(&self, students: &[GradedStudent]) -> String {
+    fn new_table(&self, class: &Class, students: &[GradedStudent]) -> String {
         let mut text = String::from(BYTE_ORDER_MARK);
         text.push_str(&record(
             ["Name", &self.heading].into_iter().chain(NEW_COLUMNS),
@@ -360,7 +365,7 @@ impl Target {
             let notes = student.remarks().join("; ");
             text.push_str(&record([
                 &student.label,
-                &student.points_text(),
+                &self.marks(class).new_mark(student, '.').unwrap_or_default(),
                 &student.verdict(),
                 &notes,
                 code,
@@ -368,6 +373,14 @@ impl Target {
         }
         text
     }
+}
+
+/// Returns the cells of a row of a quiz report that Canvas's import requires.
+fn canvas_cells(quiz: &Table, row: usize) -> [&str; 5] {
+    CANVAS_COLUMNS.map(|(_, source)| {
+        let column = quiz.columns_among(source).next();
+        column.map_or("", |column| quiz.rows[row].cell(column))
+    })
 }
 
 /// True if each row ends with “#”, as in Brightspace. A new column has to come before that mark.

@@ -5,6 +5,7 @@
 //! 3. `class` collects the entries, and `matching` gives each to its students or makes it a question for the teacher.
 //! 4. [`Replayer`] replays each code, and `marker`, `number` and `copies` decide what each student gets.
 //! 5. `sheet`, `questions` and `gradebook` write the results, and `replacing` decides which file they may replace.
+//!    `earlier` finds the marks in that file, and `marks` keeps or reports them.
 //!
 //! Every file, sheet and row is used, or is named in the results.
 //!
@@ -14,6 +15,7 @@ mod class;
 mod codes;
 mod columns;
 mod copies;
+mod earlier;
 mod entry;
 mod files;
 mod folders;
@@ -21,6 +23,7 @@ mod gradebook;
 mod lines;
 mod list;
 mod marker;
+mod marks;
 mod matching;
 mod moodle;
 mod names;
@@ -43,6 +46,7 @@ pub use self::sheet::{GradingReport, Sheet};
 use std::collections::BTreeMap;
 
 use self::class::Class;
+use self::earlier::Earlier;
 use self::files::Documents;
 use crate::lesson::{Lesson, Replayed, Replayer};
 use crate::sim::scenario::ScenarioError;
@@ -60,6 +64,8 @@ pub struct Grading {
     pending: Vec<String>,
     /// The result of each code. The results are kept, so that a change of the options needs no new replay.
     replayed: BTreeMap<String, Replayed>,
+    /// The values in the output that the results will replace.
+    earlier: Earlier,
 }
 
 impl Grading {
@@ -75,6 +81,7 @@ impl Grading {
             class: Class::default(),
             pending: Vec::new(),
             replayed: BTreeMap::new(),
+            earlier: Earlier::default(),
         })
     }
 
@@ -101,6 +108,7 @@ impl Grading {
         self.class = Class::read(&self.documents, self.replayer.exercise(), &options)?;
         gradebook::Target::new(&self.class, self.replayer.exercise(), &options)?;
         self.options = options;
+        self.earlier = Earlier::default();
         let new = self
             .class
             .codes()
@@ -132,7 +140,13 @@ impl Grading {
     pub fn finish(&mut self) -> Result<Sheet, ScenarioError> {
         while self.advance() > 0 {}
         let exercise = self.replayer.exercise();
-        Sheet::of_class(exercise, self.class.clone(), &self.replayed, &self.options)
+        Sheet::of_class(
+            exercise,
+            self.class.clone(),
+            &self.replayed,
+            &self.options,
+            &self.earlier,
+        )
     }
 }
 

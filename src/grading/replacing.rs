@@ -1,13 +1,15 @@
 //! Decides whether the results may replace a file. The native command and the Node command both ask.
 //!
 //! A table must keep every filled cell outside the columns that the command computes. Inputs and files with codes,
-//! which can't be made again, must also hold earlier results.
+//! which can't be made again, must also hold earlier results. As an exception, a newer export of the same class renews
+//! its own rows and columns in the earlier results.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use super::class::Source;
+use super::earlier::{Earlier, MatchedRows};
 use super::files::{normalised, plain_text};
-use super::gradebook::Layout;
 use super::sheet::summary;
 use super::table::{Row, Table};
 use super::{Grading, codes, lines};
@@ -28,8 +30,8 @@ pub enum ResultsFormat {
 
 /// The effect of writing the results over a file.
 enum Effect {
-    /// Only earlier results change.
-    RenewsResults,
+    /// Only earlier results change, and the rows that they had copied from an input.
+    RenewsResults(Earlier),
     /// The file is a table without results, and keeps all its cells.
     OnlyAdds,
     /// The file is a table, and would lose this cell.
@@ -53,7 +55,8 @@ impl Grading {
     }
 
     /// Checks that the results may replace a file with these bytes, which the command reads under the paths `read_as`.
-    /// Call this after [`prepare`](Self::prepare). It may replay the codes.
+    /// Call this after [`prepare`](Self::prepare). It may replay the codes. If the file is an earlier output that may be
+    /// replaced, [`finish`](Self::finish) then keeps or reports its marks.
     ///
     /// # Errors
     /// Returns the reason why the file must stay.
@@ -63,6 +66,7 @@ impl Grading {
         read_as: &[String],
         bytes: &[u8],
     ) -> Result<(), String> {
+        self.earlier = Earlier::default();
         // A workbook or an archive has no text here, since the results are never of its kind.
         let text = plain_text(bytes).unwrap_or_default();
         let held = intact_codes(&text);
@@ -76,19 +80,31 @@ impl Grading {
             Table::read(&lines::split(&text))
         };
 
+        let has_other_codes = !held.is_empty() && held.is_disjoint(&self.codes_outside(&paths));
         let effect = if is_text_or_json_results(&text, !held.is_empty()) {
-            Effect::RenewsResults
+            Effect::RenewsResults(Earlier::default())
         } else {
-            self.effect_on(&text, old.as_ref(), !paths.is_empty(), format)?
+            self.effect_on(
+                &text,
+                old.as_ref(),
+                !paths.is_empty(),
+                has_other_codes,
+                format,
+            )?
         };
         // A folder or a pattern may include the last results. They must not be the only source of their codes.
-        let is_only_source =
-            !paths.is_empty() && !held.is_empty() && held.is_disjoint(&self.codes_outside(&paths));
+        let is_only_source = !paths.is_empty() && has_other_codes;
         let is_protected = !extends_list && (!held.is_empty() || !paths.is_empty());
         let reason = match effect {
-            Effect::RenewsResults if !is_only_source => return Ok(()),
+            Effect::RenewsResults(earlier) if !is_only_source => {
+                // A list that is graded in place supplies its marks as an input.
+                if !extends_list {
+                    self.earlier = earlier;
+                }
+                return Ok(());
+            }
             Effect::OnlyAdds if !is_protected => return Ok(()),
-            Effect::Loses(cell) if !is_protected => {
+            Effect::Loses(cell) if !is_protected || paths.is_empty() && !has_other_codes => {
                 return Err(format!(
                     "the output would lose this table's cell “{}”",
                     printed(&cell)
@@ -101,28 +117,58 @@ impl Grading {
         Err(format!("the output would replace {reason}"))
     }
 
-    /// Compares a file's text, and the table in it, with the results.
+    /// Compares a file's text, and the table in it, with the results. `has_other_codes` is true if the file has codes,
+    /// and no other input has any of them.
     fn effect_on(
         &mut self,
         text: &str,
         old: Option<&Table>,
         is_input: bool,
+        has_other_codes: bool,
         format: ResultsFormat,
     ) -> Result<Effect, String> {
         if matches!(format, ResultsFormat::Text | ResultsFormat::Json) {
             return Ok(Effect::ReplacesAll);
         }
         let sheet = self.finish().map_err(|error| error.fault)?;
-        let (written, layout) = if format == ResultsFormat::Csv {
-            (sheet.csv(), sheet.csv_layout())
+        let (written, layout, students) = if format == ResultsFormat::Csv {
+            (sheet.csv(), sheet.csv_layout(), sheet.csv_rows())
         } else {
-            (sheet.gradebook(), sheet.gradebook_layout())
+            (
+                sheet.gradebook(),
+                sheet.gradebook_layout(),
+                sheet.gradebook_rows(),
+            )
         };
         let written = plain_text(written.as_bytes()).unwrap_or(written);
         if written == text {
-            return Ok(Effect::RenewsResults);
+            return Ok(Effect::RenewsResults(Earlier::default()));
         }
+        let Some(old) = old else {
+            return Ok(Effect::ReplacesAll);
+        };
         let mut new = Table::rows_of(&lines::split(&written), layout.separator);
+        let headings = layout.heading.and_then(|heading| new.get(heading));
+        let columns = new_columns(&old.rows, headings);
+        // A teacher's own column “Notes” is not ours, unless our other columns are there too.
+        let has_results = !layout.always.is_empty()
+            && layout
+                .always
+                .clone()
+                .all(|new| columns.contains(&Some(new)));
+        let computed = if has_results { layout.computed } else { 0..0 };
+        let mut copied: Vec<usize> = columns.iter().flatten().copied().collect();
+        copied.retain(|column| !computed.contains(column));
+        let matched = MatchedRows::new(old, &columns, &students);
+
+        // An export without points, and the results of another homework or class, have the same columns too.
+        let is_graded_export = has_results
+            && self.class.main().is_some()
+            && matched.had_values(computed.start)
+            && !has_other_codes
+            && matched.is_same_class();
+        let listed = students.cells.iter().filter(|cells| !cells.is_empty());
+        let other_rows = new.len().saturating_sub(listed.count());
         // A student's earlier attempt leaves the results, but is not lost while the input has it.
         if !is_input
             && let Some(main) = self.class.main()
@@ -130,7 +176,20 @@ impl Grading {
         {
             new.extend(main.table.students().cloned());
         }
-        Ok(old.map_or(Effect::ReplacesAll, |old| compare(&old.rows, &new, &layout)))
+        let mut lost = lost_cell(&old.rows, &new, &columns, &computed);
+        if lost.is_some() && is_graded_export && !is_input {
+            lost = added_cell(old, &columns, other_rows).or_else(|| {
+                copied
+                    .iter()
+                    .find_map(|column| matched.only_in_old(*column))
+            });
+        }
+        let points = (format == ResultsFormat::Gradebook).then_some(computed.start);
+        Ok(match lost {
+            Some(cell) => Effect::Loses(cell.into()),
+            None if has_results => Effect::RenewsResults(matched.earlier(points, &copied)),
+            None => Effect::OnlyAdds,
+        })
     }
 
     /// Returns the codes in all files but these.
@@ -166,30 +225,37 @@ fn is_text_or_json_results(text: &str, has_codes: bool) -> bool {
     !has_codes && matches!(numbers[..], [solved, all] if last == summary(solved, all).trim_end())
 }
 
-/// Looks for each old row among the new ones. Rows and columns may move, but the cells of a row must stay together.
-fn compare(old: &[Row], new: &[Row], layout: &Layout) -> Effect {
+/// Returns a cell of a column that only the old table has, or of an added row such as an average. The new table has
+/// `other_rows` rows that are no students.
+fn added_cell<'a>(old: &'a Table, columns: &[Option<usize>], other_rows: usize) -> Option<&'a str> {
+    let mut cells = old.rows.iter().flat_map(filled_cells);
+    let in_column = cells.find(|(column, _)| columns[*column].is_none());
+    let others = old.rows.iter().filter(|row| !row.is_student);
+    let in_row = others
+        .filter_map(|row| filled_cells(row).next())
+        .nth(other_rows);
+    in_column.or(in_row).map(|(_, value)| value)
+}
+
+/// Returns an old cell that the new rows lack. Rows and columns may move, but the cells of a row must stay together.
+fn lost_cell<'a>(
+    old: &'a [Row],
+    new: &[Row],
+    columns: &[Option<usize>],
+    computed: &Range<usize>,
+) -> Option<&'a str> {
     let mut rows_with: BTreeMap<(usize, &str), Vec<&Row>> = BTreeMap::new();
     for row in new {
         for cell in filled_cells(row) {
             rows_with.entry(cell).or_default().push(row);
         }
     }
-    let headings = layout.heading.and_then(|heading| new.get(heading));
-    let columns = new_columns(old, headings);
-    // A teacher's own column “Notes” is not ours, unless our other columns are there too.
-    let has_results = layout
-        .always
-        .clone()
-        .all(|new| columns.contains(&Some(new)));
-    let mut effect = Effect::OnlyAdds;
     for row in old {
         let mut kept = Vec::new();
         for (column, value) in filled_cells(row) {
             match columns[column] {
-                None => return Effect::Loses(value.into()),
-                Some(column) if has_results && layout.computed.contains(&column) => {
-                    effect = Effect::RenewsResults;
-                }
+                None => return Some(value),
+                Some(column) if computed.contains(&column) => {}
                 Some(column) => kept.push((column, value)),
             }
         }
@@ -200,11 +266,11 @@ fn compare(old: &[Row], new: &[Row], layout: &Layout) -> Effect {
         for (column, value) in kept {
             candidates.retain(|candidate| candidate.cell(column) == value);
             if candidates.is_empty() {
-                return Effect::Loses(value.into());
+                return Some(value);
             }
         }
     }
-    effect
+    None
 }
 
 /// Returns the new position of each old column. Columns are matched by their headings, or else keep their positions.

@@ -8,8 +8,10 @@ use serde::Serialize;
 
 use super::class::{Class, Source};
 use super::columns::{Columns, TableKind};
+use super::earlier::{Earlier, StudentRows};
 use super::gradebook::{BYTE_ORDER_MARK, Layout, Target};
 use super::marker::Marker;
+use super::marks::values_warning;
 use super::points::Points;
 use super::questions::{self, GradingQuestion};
 use super::student::{GradeStatus, GradedStudent};
@@ -77,6 +79,7 @@ impl Sheet {
         class: Class,
         replayed: &BTreeMap<String, Replayed>,
         options: &GradingOptions,
+        earlier: &Earlier,
     ) -> Result<Self, ScenarioError> {
         let target = Target::new(&class, exercise, options)?;
         let marker = Marker::new(exercise, &class, replayed, target.total);
@@ -86,9 +89,12 @@ impl Sheet {
         } else {
             copies::mark_same_actions(&mut students, replayed);
         }
+        for (position, mark) in &earlier.marks {
+            students[*position].earlier_mark.clone_from(mark);
+        }
         for (result, student) in students.iter_mut().zip(&class.matched.students) {
             result.note_doubts(student, &class.matched.students, target.total);
-            target.keep_excused(&class, result);
+            target.marks(&class).keep_excused(result);
             result.enter(&student.entered, target.total);
         }
         let questions = class.matched.questions.iter();
@@ -103,6 +109,10 @@ impl Sheet {
                 printed(key)
             )
         }));
+        input_warnings.extend(values_warning(
+            "Values of the earlier output are not kept",
+            &earlier.removed,
+        ));
         let is_solved = |student: &&GradedStudent| student.status == GradeStatus::Solved;
         let report = GradingReport {
             exercise: exercise.title.clone(),
@@ -169,6 +179,22 @@ impl Sheet {
 
     pub(super) fn gradebook_layout(&self) -> Layout {
         self.target.layout(&self.class)
+    }
+
+    pub(super) fn csv_rows(&self) -> StudentRows {
+        let students = self.report.students.iter();
+        let Some((main, table)) = self.class.main().zip(self.complete_table()) else {
+            return StudentRows::labelled(students.map(|student| &student.label));
+        };
+        let rows = students.filter_map(|student| student.row);
+        StudentRows::like(
+            main,
+            rows.map(|row| table.rows[row].cells.clone()).collect(),
+        )
+    }
+
+    pub(super) fn gradebook_rows(&self) -> StudentRows {
+        self.target.rows(&self.class, &self.report.students)
     }
 
     /// Returns the main input table, if every student has a row in it.

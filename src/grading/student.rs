@@ -76,6 +76,9 @@ pub(super) struct GradedStudent {
     /// The student's row in the main table.
     #[serde(skip)]
     pub(super) row: Option<usize>,
+    /// The student's cell in the column of points of the earlier output, or an empty text.
+    #[serde(skip)]
+    pub(super) earlier_mark: String,
 }
 
 /// A submission as the teacher sees it.
@@ -246,6 +249,7 @@ pub(super) fn without_code(entry: &Entry) -> GradedStudent {
         entered_as: Vec::new(),
         handed_in: Vec::new(),
         owners: entry.owners.clone(),
+        earlier_mark: String::new(),
         is_unmatched_file: entry.is_unmatched_file(),
         tasks: Vec::new(),
         code: None,

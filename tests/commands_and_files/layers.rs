@@ -21,8 +21,8 @@ fn the_modules_of_go_test_import_downwards() {
 #[test]
 fn the_modules_of_the_grader_import_downwards() {
     let order = "options codes lines names number points files table moodle entry list columns \
-                 matching folders class student copies marker questions gradebook sheet watch \
-                 replacing";
+                 matching folders class student copies marker questions earlier marks gradebook \
+                 sheet watch replacing";
     for prefix in ["super::", "grading::"] {
         assert_eq!(faults_in("src/grading", prefix, order), [""; 0]);
     }

@@ -48,10 +48,10 @@ export function outputTo(file, inputs, isForced, reasonToKeep) {
   }
   const target = targetOf(file);
   const isInput = readAs.length > 0;
-  if (isInput || (old && old.size > 0 && !isForced)) {
+  if (isInput || (old && old.size > 0)) {
     const reason = reasonToKeep(target, readAs);
     const advice = `give the output another name${isInput ? "" : ", or add --force"}`;
-    if (reason) throw new Error(`${reason}; ${advice}`);
+    if (reason && (isInput || !isForced)) throw new Error(`${reason}; ${advice}`);
   }
   try {
     accessSync(old ? target : dirname(target), constants.W_OK);

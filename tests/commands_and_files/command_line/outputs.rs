@@ -21,6 +21,15 @@ struct Cases {
     repeatable: Vec<String>,
     /// Each of these lines lacks its output.
     printed: Vec<String>,
+    regraded: Vec<Regraded>,
+}
+
+/// A line that ends with an earlier output, and parts of the new output and of the warnings.
+#[derive(Deserialize)]
+struct Regraded {
+    line: String,
+    writes: Vec<String>,
+    reports: Vec<String>,
 }
 
 fn cases() -> Cases {
@@ -112,6 +121,31 @@ fn only_force_replaces_a_file_that_the_option_could_not_have_written() {
         assert_refused(folder.path(), line, "or add --force");
         let output = run(folder.path(), &forced(line));
         assert!(files_in(folder.path()) != before, "{line}: {output:?}");
+    }
+}
+
+#[test]
+fn grading_again_renews_the_export_and_keeps_or_reports_each_mark() {
+    let Cases { code, regraded, .. } = cases();
+    for Regraded {
+        line,
+        writes,
+        reports,
+    } in regraded
+    {
+        let folder = folder();
+        let output = run(folder.path(), &line);
+        let warnings = stderr(&output);
+        let file = folder.path().join(line.rsplit(' ').next().unwrap());
+        let table = fs::read_to_string(file).unwrap().replace(&code, "CODE");
+        assert!(
+            writes.iter().all(|part| table.contains(part)),
+            "{line}\n{table}\n{warnings}"
+        );
+        assert!(
+            reports.iter().all(|part| warnings.contains(part)),
+            "{line}\n{warnings}"
+        );
     }
 }
 

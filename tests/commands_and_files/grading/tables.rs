@@ -30,7 +30,7 @@ fn a_table_comes_back_with_nothing_but_the_points_changed() {
             assert!(
                 sheet
                     .review()
-                    .contains("Earlier values in “Points” are replaced: 1 (Bob).")
+                    .contains("Earlier values in “Points” are replaced: 1 (Bob: 3).")
             );
         }
     }
