@@ -69,6 +69,7 @@ test("the recommended tag shows its title and its captions in full, at one heigh
         await goTo(figure, us);
       }
       await expect(line).toContainText(text);
+      await expect(line).toBeVisible();
       expect(await line.evaluate((span) => span.scrollHeight - span.clientHeight)).toBeLessThan(4);
       expect((await boxOf(figure)).height).toBe(height);
     }

@@ -171,6 +171,9 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
   const { failure, givenUp, stageMode, spoken } = controller.state;
   const showsStage = hasStage(parts) && (!full || isOnStage(stageMode));
   const search = tabbed ? controller.instruments?.search : undefined;
+  // On our own site, which alone offers links, the reader has just chosen the scenario.
+  const namesSubject =
+    controller.tour.room?.line === "reserved" && controller.sharing.base === undefined;
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
@@ -178,7 +181,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
-      ${statusLine(controller.state, controls !== "none")}
+      ${statusLine(controller.state, controls !== "none", namesSubject)}
       <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
       <p class="unseen voice" aria-live="polite">${spoken}</p>
     </div>
@@ -188,10 +191,8 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
 /** Returns the playback buttons, the timeline and the time. */
 function timeRow(controller: Controller, plan: Plan) {
   const { controls, steps, tabbed, width } = plan;
-  // On a phone the timeline needs the room, and the menu has this command too.
-  const restarts = controls === "play" || (controls === "steps" && width !== "phone");
   return html`<div class="time">
-    <raft-transport part="transport" .controller=${controller} .steps=${steps} .restarts=${restarts} .width=${width} .hasSwitch=${controls === "all" && width === "window"}></raft-transport>
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .restarts=${controls !== "all"} .width=${width} .hasSwitch=${controls === "all" && width === "window"}></raft-transport>
     ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
     ${controls === "steps" ? moreMenu(controller, plan) : nothing}
   </div>`;

@@ -5,15 +5,19 @@ import { space } from "../../base/text/spacing.js";
 import type { State } from "../../model/core/state.js";
 import { scrollable } from "../ui/scrollable.js";
 
-/** Renders the line. A figure without controls mentions neither its moment nor the button “Play”. */
-export function statusLine(state: State, hasControls: boolean) {
+/**
+ * Renders the line. A figure without controls mentions neither its moment nor the button “Play”. With `namesSubject`,
+ * the hint at “Play” is only spoken, because it would cover the sentence that says what the run is about.
+ */
+export function statusLine(state: State, hasControls: boolean, namesSubject: boolean) {
   const kind = state.statusLine?.kind;
   const isAboutPlayback = kind === "moment" || kind === "start";
   const text = isAboutPlayback && !hasControls ? undefined : state.statusLine?.text;
+  const isQuiet = !text || kind === "moment" || (kind === "start" && namesSubject);
   const label =
     kind === "step_forwards" || kind === "step_back"
       ? html`<b>${kind === "step_back" ? words.comes_next : words.just_now}</b>${space()}`
       : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
-  return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${!text || kind === "moment"} ${scrollable()}>${label}${text}</p>`;
+  return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
 }

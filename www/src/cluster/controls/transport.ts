@@ -54,6 +54,12 @@ export class RaftTransport extends Part {
         grid-column: 3;
         font-variant-numeric: tabular-nums;
       }
+      /* The timeline needs the room, and the menu beside it has this command too. */
+      @container (width < 40rem) {
+        [role="group"] .restart {
+          display: none;
+        }
+      }
       @container ${PHONE} {
         button {
           --_target: 44px;
@@ -89,7 +95,13 @@ export class RaftTransport extends Part {
       icon: playing ? pauseIcon : playIcon,
       kind: "play primary",
     });
-    const restart = this.restarts ? button(RESTART_FIGURE, restartIcon) : nothing;
+    const restart = this.restarts
+      ? commandButton(RESTART_FIGURE, controller, {
+          icon: restartIcon,
+          named: false,
+          kind: "restart",
+        })
+      : nothing;
     if (!this.steps) {
       // The time is updated only a few times a second, like the panels, because text layout costs
       // more than drawing the stage.
