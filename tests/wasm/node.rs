@@ -2,7 +2,12 @@
 
 // The module's package is only a `cdylib`, which no test can depend on.
 #[path = "../../src/wasm/core/node/mod.rs"]
-#[allow(unreachable_pub, dead_code, reason = "JavaScript calls the exports")]
+#[allow(
+    unreachable_pub,
+    unfulfilled_lint_expectations,
+    clippy::unnecessary_wraps,
+    reason = "the module is public in its own package"
+)]
 mod bindings;
 
 use bindings::Node;
