@@ -6,19 +6,13 @@ import type { StepSubject } from "../../../../../pkg/raftarium.js";
 import { PERSON } from "../../../../base/wasm/person.js";
 import type { Brush } from "../../../../picture/canvas/brush.js";
 import type { Drawing } from "../../../../picture/paint/drawing.js";
-import type { Rect } from "../../../../picture/paint/layout.js";
-import { boxAround, type Disc, PHONE_WIDTH } from "../../../../picture/paint/layout.js";
-import { groupsOf } from "../../../../picture/paint/world/partitions.js";
+import { boxAround } from "../../../../picture/paint/layout.js";
+import { type Outline, seatOutline, trace } from "../../../../picture/paint/marks/outlines.js";
 import type { Plate } from "../../../../picture/paint/world/plates.js";
 import { placeOf } from "../../../../picture/paint/world/selection.js";
 import { slotsOf } from "../../../../picture/scene/logs.js";
 import { isOn } from "../../../../picture/scene/spotlight.js";
 import { hasName, type Name, type Subject } from "../../../../picture/scene/subject.js";
-
-/** The rounded rectangle around an item on the stage. */
-export interface Outline extends Rect {
-  readonly corner: number;
-}
 
 /**
  * Returns the outlines at which a step's subject is drawn. The list is empty if the subject is
@@ -93,44 +87,6 @@ export function outlinesNamed(drawing: Drawing, names: readonly Name[]): Outline
     .flatMap((subject) => outlineOf(drawing, subject));
 }
 
-/**
- * Outlines the entries that the step names, or else its replicas. An outline around every replica
- * would say nothing, so it is left out.
- */
-export function drawOutlines(
-  brush: Brush,
-  { scene, look: { spotlight }, layout, grid }: Drawing,
-): void {
-  if (!spotlight || scene.harm) {
-    return;
-  }
-  const cells = scene.replicas.flatMap(({ id }) => {
-    const named = spotlight.cells(id);
-    // Neighbouring entries share an outline.
-    return groupsOf(named, (a, b) => Math.abs(a - b) === 1).flatMap(
-      (run) => grid?.cells(id, Math.min(...run), Math.max(...run)) ?? [],
-    );
-  });
-  // A further outline around a replica would look like a third set of voters.
-  const seats = scene.majorities
-    ? []
-    : layout.replicas.filter((_, place) => spotlight.names(place + 1));
-  const reach = layout.kind === "rows" && layout.width >= PHONE_WIDTH ? 5 : 2;
-  brush.faded(spotlight.strength, () => {
-    for (const cell of cells) {
-      trace(brush, { ...cell, corner: cell.h / 7 }, reach).stroke(
-        brush.theme.ink,
-        reach > 2 ? 2.5 : 1.5,
-      );
-    }
-    for (const seat of cells.length === 0 && seats.length < layout.count ? seats : []) {
-      // The outlines of neighbouring rows must not cross.
-      const around = layout.kind === "rows" ? Math.min(10, layout.spacing / 2 - seat.r - 1.5) : 10;
-      trace(brush, seatOutline(seat), around).stroke(brush.theme.ink, 2);
-    }
-  });
-}
-
 /** Draws a line around the things that the name under the pointer refers to. */
 export function drawNamed(brush: Brush, drawing: Drawing): void {
   for (const outline of outlinesNamed(drawing, drawing.look.named ?? [])) {
@@ -174,14 +130,6 @@ function outlineOf(drawing: Drawing, subject: Subject): Outline[] {
   return seat ? [seatOutline(seat)] : [];
 }
 
-function seatOutline(seat: Disc): Outline {
-  return { ...boxAround(seat), corner: seat.halfWidth ? 0.35 * seat.r : seat.r };
-}
-
 function plateOutline(plate: Plate): Outline {
   return { ...boxAround(plate), corner: Math.min(plate.r, 11) };
-}
-
-function trace(brush: Brush, { x, y, w, h, corner }: Outline, reach: number): Brush {
-  return brush.box(x - reach, y - reach, w + 2 * reach, h + 2 * reach, corner + reach);
 }
