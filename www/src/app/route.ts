@@ -21,9 +21,18 @@ export function sectionOf({ hash, search }: Location): Section {
   if (/^#teachers\b/.test(hash)) {
     return "teachers";
   }
+  const isLesson = hash === "" ? hasProgress() : /^#(?:learn|exercise\.)/.test(hash);
+  return isLesson && !namesRun(search) ? "learn" : "laboratory";
+}
+
+/** True for a bare address, unless the visitor has begun the lessons. */
+export function isFirstVisit({ hash, search }: Location): boolean {
+  return hash === "" && !namesRun(search) && !hasProgress();
+}
+
+function namesRun(search: string): boolean {
   const wanted = new URLSearchParams(search);
-  const names = wanted.has("scenario") || wanted.has("seed");
-  return names || (hash !== "" && !/^#(?:learn|exercise\.)/.test(hash)) ? "laboratory" : "learn";
+  return wanted.has("scenario") || wanted.has("seed");
 }
 
 /** Returns a fragment without the punctuation that a mail or a chat has put after it. */
@@ -42,10 +51,10 @@ export function hidesCluster(section: string | undefined): boolean {
   return section === "own" || section === "story" || section === "teachers";
 }
 
-/** True if an address shows the opening of lesson 1. A bare address does so only on a first visit. */
+/** True if an address shows the opening of lesson 1. `#learn` does so only before the lessons are begun. */
 export function opensFirstStep(address: Location): boolean {
   const explicit = ["#learn.lesson-1"];
-  const fragments = hasProgress() ? explicit : ["", "#learn", ...explicit];
+  const fragments = hasProgress() ? explicit : ["#learn", ...explicit];
   return sectionOf(address) === "learn" && fragments.includes(address.hash);
 }
 

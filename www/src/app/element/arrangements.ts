@@ -25,6 +25,7 @@ interface Options {
   controls: Controls;
   parts: ReadonlySet<PartName>;
   width: WidthKind;
+  fillsWindow: boolean;
 }
 
 /** The host's options, and their consequences. */
@@ -58,7 +59,7 @@ export function laboratory(controller: Controller, options: Options) {
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, explaining })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, explaining, site: isOnTop(options) })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
     ${messageRows(controller, plan)}
@@ -74,13 +75,21 @@ export function laboratory(controller: Controller, options: Options) {
 }
 
 /** Returns the room that the laboratory has for a tour, which needs the stage. */
-export function tourRoom({ controls, parts, width }: Options): TourRoom {
+export function tourRoom(options: Options): TourRoom {
+  const { controls, parts, width } = options;
   const line = controls === "steps" || controls === "all" ? "reserved" : "on_demand";
   return {
     line: hasStage(parts) ? line : "none",
-    isNarrow: width !== "window",
     needsTitle: controls !== "all",
+    // The large type leaves room for no more words than a phone has.
+    isNarrow: width !== "window" || isOnTop(options),
+    yieldsToHeadline: isOnTop(options),
   };
+}
+
+/** True if the narrator's line is above the picture. An embedded cluster keeps it below the form. */
+function isOnTop({ controls, parts, fillsWindow }: Options): boolean {
+  return fillsWindow && controls === "all" && hasStage(parts);
 }
 
 /** Returns the parts that the stage draws outside the guide. */
@@ -99,18 +108,20 @@ export function stageParts(parts: ReadonlySet<PartName>, stageMode: StageMode): 
 function topRow(controller: Controller, plan: Plan) {
   const { full, tabbed, width } = plan;
   const picker = html`<raft-scenario-picker part="scenario" .controller=${controller} .look=${width === "column" && full ? "quiet" : "titled"}></raft-scenario-picker>`;
-  const sentence = full
+  const headline = full
     ? html`<raft-situation .controller=${controller} ${scrollable()}></raft-situation>`
     : nothing;
+  const sentence = isOnTop(plan) ? lineRow(controller, plan, headline) : headline;
   const explain = full && tabbed ? explainButton(controller, width) : nothing;
   const rows = {
     window: html`${picker}
       ${commandButton(COMMANDS.restart, controller, { icon: restartIcon, kind: "again quiet" })}
-      ${sentence}
+      ${isOnTop(plan) ? nothing : sentence}
       ${full ? html`<raft-view-menu .controller=${controller} .tabbed=${tabbed}></raft-view-menu>` : nothing}
       ${full || tabbed ? html`<raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>` : nothing}
       <raft-share .controller=${controller}></raft-share>
-      ${full && tabbed ? explain : helpButton(controller)}`,
+      ${full && tabbed ? explain : helpButton(controller)}
+      ${isOnTop(plan) ? sentence : nothing}`,
     column: html`${sentence}${picker}${explain}${moreMenu(controller, plan)}`,
     phone: html`${full ? sentence : picker}${moreMenu(controller, plan)}`,
   };
@@ -166,25 +177,34 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
     </div>`;
 }
 
-/** Returns the form's row, and the line that shows the narration, the status or a failure. */
-function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
-  const { failure, givenUp, stageMode, spoken } = controller.state;
-  const showsStage = hasStage(parts) && (!full || isOnStage(stageMode));
-  const search = tabbed ? controller.instruments?.search : undefined;
-  // On our own site, which alone offers links, the reader has just chosen the scenario.
-  const namesSubject =
-    controller.tour.room?.line === "reserved" && controller.sharing.base === undefined;
+/** Returns the form's row, and in an embedded cluster the line below it. */
+function messageRows(controller: Controller, plan: Plan) {
+  const { parts, full, tabbed, width } = plan;
+  const showsStage = hasStage(parts) && (!full || isOnStage(controller.state.stageMode));
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
       ${full && tabbed && width === "window" ? helpButton(controller) : nothing}
     </div>
-    <div class="line">
-      ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
-      ${statusLine(controller.state, controls !== "none", namesSubject)}
-      <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
-      <p class="unseen voice" aria-live="polite">${spoken}</p>
-    </div>
+    ${isOnTop(plan) ? nothing : lineRow(controller, plan)}
+  </div>`;
+}
+
+/** Returns the line that shows the narrator's sentence, the status or a failure. */
+function lineRow(
+  controller: Controller,
+  { controls, full, tabbed }: Plan,
+  headline: unknown = nothing,
+) {
+  const { failure, givenUp, spoken } = controller.state;
+  const search = tabbed ? controller.instruments?.search : undefined;
+  // On our own site, the reader has just chosen the scenario.
+  const namesSubject = controller.tour.room?.line === "reserved" && !controller.fillsWindow;
+  return html`<div class="line">
+    ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
+    ${statusLine(controller.state, controls !== "none", namesSubject)} ${headline}
+    <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
+    <p class="unseen voice" aria-live="polite">${spoken}</p>
   </div>`;
 }
 

@@ -163,7 +163,12 @@ export class ClusterView implements ReactiveController {
     // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
     const isGuided = parts.has("guide") || (host.parts === null && this.#hasLesson);
     this.#downloads.isLaboratory = !isGuided;
-    const options = { controls, parts, width: this.#width.kind };
+    const options = {
+      controls,
+      parts,
+      width: this.#width.kind,
+      fillsWindow: controller.fillsWindow,
+    };
     controller.tour.room = isGuided ? undefined : tourRoom(options);
     controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);

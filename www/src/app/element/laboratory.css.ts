@@ -282,7 +282,7 @@ export const laboratoryLayout = css`
       display: none;
     }
     /* There is room for the narration beside a message. */
-    .steps .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
+    .steps .messages .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
       --_offer: none;
       display: flex;
       flex: 0.7;

@@ -3,6 +3,7 @@ import { NARROW, WIDE } from "../../cluster/ui/styles/widths.css.js";
 import { laboratoryLayout } from "./laboratory.css.js";
 import { printLayout } from "./print.css.js";
 import { sidesLayout } from "./sides.css.js";
+import { siteLayout } from "./site.css.js";
 
 export const layout = css`
   :host {
@@ -159,6 +160,7 @@ export const layout = css`
 
   ${laboratoryLayout}
   ${sidesLayout}
+  ${siteLayout}
   ${printLayout}
 
   /* See held-height.ts. */

@@ -49,6 +49,7 @@ showSection(sectionOf(location), cluster);
 RaftCluster.define();
 if (cluster) {
   const { guide } = cluster.controller;
+  cluster.controller.fillsWindow = true;
   guide.ownsPage = true;
   guide.homework.keepsInBrowser = true;
   guide.school.progress.keepInBrowser(PROGRESS_KEY);

@@ -14,7 +14,6 @@ import { TABLES_MODULE } from "../../base/wasm/modules.js";
 import type { RaftEditorPage } from "../../features/authoring/story/editor/raft-editor-page.js";
 import { STORY_PLAYER } from "../../features/authoring/story/raft-story.js";
 import type { RaftTeachers } from "../../features/grading/raft-teachers.js";
-import type { GuidedController } from "../../features/guide/controller.js";
 import {
   ALL_CHAPTERS,
   destinationIn,
@@ -24,6 +23,7 @@ import {
 } from "../../features/guide/course/course.js";
 import { fragmentOf, isExercise } from "../../features/guide/exercise/exercise.js";
 import type { RaftOwn } from "../../features/own/raft-own.js";
+import type { Controller } from "../../model/core/controller.js";
 import { LABORATORY } from "../element/options.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { FIRST_LESSON, markSection, type Section } from "../route.js";
@@ -108,16 +108,12 @@ export function showNotLoaded(section: Element | null, reason: string): void {
   section?.replaceChildren(reason, " ", button);
 }
 
-/**
- * Returns the fragment for the guide's current view, such as `learn.lesson-3.2.4`. The opening
- * of a first visit has no fragment.
- */
-export function lessonFragment({ state, guide: { school } }: GuidedController): string | undefined {
+/** Returns the fragment for the guide's current view, such as `learn.lesson-3.2.4`. */
+export function lessonFragment({ state }: Controller): string | undefined {
   const { guide, source, coursePage } = state;
   const at = guide?.at ?? 0;
   if (coursePage) {
-    const isFirstVisit = coursePage.kind === "opening" && school.progress.isEmpty;
-    return isFirstVisit ? undefined : `learn.${pageText(coursePage)}`;
+    return `learn.${pageText(coursePage)}`;
   }
   if (guide?.exercise) {
     return fragmentOf(guide.exercise.handedOut);

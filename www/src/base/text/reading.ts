@@ -9,6 +9,7 @@ const READING_MS_MIN = 1000;
 
 const CHARACTERS = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/gu;
 const SENTENCES = /.+?(?:[.?!]\s+|[。？！]|$)/gs;
+const CLAUSES = /.+?(?:[,;:]\s+|[，；：]|$)/gs;
 
 export function readingMs(text: string): number {
   const characters = text.match(CHARACTERS)?.length ?? 0;
@@ -19,15 +20,19 @@ export function readingMs(text: string): number {
   return Math.max(READING_MS_MIN, words.length * WORD_MS + characters * CHARACTER_MS);
 }
 
-/** Divides a text between its sentences, into parts of at most this many words. A longer sentence stays complete. */
+/** Divides a text between its sentences, into parts of at most this many words. A longer sentence is divided between its clauses. */
 export function partsOf(text: string, wordsMax: number): string[] {
   const parts: string[] = [];
-  for (const sentence of text.match(SENTENCES) ?? []) {
+  const fits = (part: string) => readingMs(part) <= wordsMax * WORD_MS;
+  const pieces = (text.match(SENTENCES) ?? []).flatMap((sentence) =>
+    fits(sentence) ? sentence : (sentence.match(CLAUSES) ?? []),
+  );
+  for (const piece of pieces) {
     const last = parts.at(-1);
-    if (last !== undefined && readingMs(last + sentence) <= wordsMax * WORD_MS) {
-      parts[parts.length - 1] = last + sentence;
+    if (last !== undefined && fits(last + piece)) {
+      parts[parts.length - 1] = last + piece;
     } else {
-      parts.push(sentence);
+      parts.push(piece);
     }
   }
   return parts.map((part) => part.trim());

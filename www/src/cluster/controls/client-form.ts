@@ -8,7 +8,7 @@ import words from "../../../../src/text/en/form.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
-import { datum, labelled, operationText, replicaName } from "../../base/text/names.js";
+import { datum, replicaName, sentenceCase } from "../../base/text/names.js";
 import {
   driftOf,
   goesAnywhere,
@@ -258,7 +258,7 @@ export class RaftClientForm extends Part {
     } catch (error) {
       // After a move in time or to another run, the form shows that moment's request.
       if (!(error instanceof NoWorldError && controller.run)) {
-        this.refusal = () => labelled(operationText(operation), shownError(error));
+        this.refusal = () => sentenceCase(shownError(error));
         controller.tour.voice.say(shownError(error));
       }
     }

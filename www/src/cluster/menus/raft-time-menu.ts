@@ -74,7 +74,7 @@ export const TIME_FIELDS = [
 
 export class RaftTimeMenu extends Part {
   static override properties = { hasSwitch: { attribute: false } };
-  static override readonly draws = TIME_FIELDS;
+  static override readonly draws = [...TIME_FIELDS, "panel"] as const;
   /** True if the element has no menu “…”, which would hold the narrator's switch. */
   declare hasSwitch: boolean | undefined;
 
@@ -87,7 +87,7 @@ export class RaftTimeMenu extends Part {
         display: flex;
         align-items: center;
       }
-      .switch {
+      :host > .switch {
         width: 9.5rem;
         padding-inline: 0.25rem;
         color: var(--_muted);
@@ -130,7 +130,11 @@ export class RaftTimeMenu extends Part {
     const { controller } = this;
     const time = seconds(controller.state.shown.frame?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
-    return html`${this.hasSwitch ? tourSwitch(controller) : nothing}${speedLine(controller)}${menu(say(words.time_now, { time }), timeLines(controller), face)}`;
+    const waits = this.hasSwitch ? tourSwitch(controller) : nothing;
+    // Beside an open panel, the timeline needs the room.
+    const isInMenu = controller.state.panel !== "closed";
+    const lines = html`${timeLines(controller)}${isInMenu ? waits : nothing}`;
+    return html`${isInMenu ? nothing : waits}${speedLine(controller)}${menu(say(words.time_now, { time }), lines, face)}`;
   }
 }
 

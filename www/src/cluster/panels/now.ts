@@ -7,7 +7,7 @@ import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
-import { holdsTime, isGenerated } from "../../model/core/tour/line.js";
+import { holdsTime } from "../../model/core/tour/line.js";
 import { strandedNote } from "../controls/flaw.js";
 import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
@@ -38,7 +38,7 @@ export class RaftNow extends Part {
     css`
       :host {
         display: flex;
-        column-gap: 1em;
+        column-gap: 0.5em;
         align-items: center;
       }
       button.plain {
@@ -74,8 +74,12 @@ export class RaftNow extends Part {
         display: -webkit-box;
         overflow: hidden;
         -webkit-box-orient: vertical;
-        -webkit-line-clamp: var(--_lines, 2);
+        -webkit-line-clamp: var(--_reserved-lines, var(--_lines, 2));
         unicode-bidi: isolate;
+      }
+      /* Time waits for this sentence, so none of it may be cut off. */
+      .paced span {
+        -webkit-line-clamp: none;
       }
       strong {
         color: var(--_danger);
@@ -83,12 +87,17 @@ export class RaftNow extends Part {
       .offer {
         display: var(--_offer, flex);
       }
+      .offer,
+      button.skip {
+        font-size: var(--_aside-size, inherit);
+      }
       p.offer {
         color: var(--_muted);
         font-weight: 600;
       }
       button.skip {
         flex: none;
+        justify-content: center;
       }
       b,
       button.skip,
@@ -101,7 +110,7 @@ export class RaftNow extends Part {
         .offer {
           --_lines: 1;
         }
-        .narration:is(.paced, .alone) {
+        .narration.alone {
           --_lines: 2;
         }
       }
@@ -112,14 +121,15 @@ export class RaftNow extends Part {
         }
       }
       @container ${PHONE} {
-        .narration:is(.paced, .news, .alone) {
+        .narration:is(.news, .alone) {
           --_lines: 3;
         }
-        .narration:not(.news, .paced):has(+ button.offer),
-        .narration:is(.news, .paced) + .offer,
+        .narration:not(.news):has(+ button.offer),
+        .narration.news + .offer,
         [role="note"] + .offer {
           display: none;
         }
+        p.offer:only-child,
         .narration:not(.default) + p.offer {
           width: 8.5em;
         }
@@ -142,11 +152,18 @@ export class RaftNow extends Part {
     this.toggleAttribute("waits", holdsTime(line));
   }
 
+  override updated(): void {
+    this.toggleAttribute(
+      "tells",
+      this.renderRoot.querySelector(".narration, [role=note]") !== null,
+    );
+  }
+
   override render() {
     const { controller } = this;
     const { line } = controller.state;
     const note = this.full && !holdsTime(line) ? strandedNote(controller) : undefined;
-    const offer = this.full && !isGenerated(line) ? this.#offer() : nothing;
+    const offer = this.full && !holdsTime(line) ? this.#offer() : nothing;
     const skip = holdsTime(line)
       ? html`<button class="plain skip" title=${tour.skip_about} @click=${() => controller.tour.on("skip")}>${tour.skip}</button>`
       : nothing;

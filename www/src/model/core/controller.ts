@@ -69,6 +69,8 @@ export class Controller extends Store {
   readonly requests: Requests;
   /** True if the element keeps its panels and branches under the button “Explain”. @internal */
   hasExplain = false;
+  /** True on our own site, where the element fills the window. @internal */
+  fillsWindow = false;
   readonly #live: Live = { run: undefined, loop: undefined, frame: undefined };
   readonly #status: StatusLine;
   readonly #display: Display;

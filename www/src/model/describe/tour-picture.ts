@@ -1,6 +1,6 @@
 /** Makes the picture of a frame during a tour, with the signs that the lessons use. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
-import type { StepSubject, View } from "../../../pkg/raftarium.js";
+import type { View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
@@ -14,19 +14,13 @@ import { type DescribeFrame, framePicture } from "./frame-picture.js";
 /** The opacity of the messages that do not belong to the sentence. */
 const FAINT = 0.25;
 
-/** Lights single messages instead of links, since a heartbeat may share their link. The named entries stay readable. */
+/** Lights single messages instead of links, since a heartbeat may share their link. */
 class MessageSpotlight extends Spotlight {
   readonly #carriers: readonly Carrier[];
-  readonly #named: Spotlight;
 
-  constructor(carriers: readonly Carrier[], names: readonly StepSubject[] = []) {
+  constructor(carriers: readonly Carrier[]) {
     super();
-    this.#named = new Spotlight(names);
     this.#carriers = carriers;
-  }
-
-  override cells(replica?: number): number[] {
-    return this.#named.cells(replica);
   }
 
   override lights(link: Link): boolean {
@@ -63,7 +57,11 @@ export function tourPicture(pacer: Pacer): DescribeFrame {
         messages: isWaiting ? scene.messages : scene.messages.map(stressed),
         replicas: scene.replicas.map((replica) => withTally(replica, fact)),
       },
-      look: { ...look, spotlight: new MessageSpotlight(carriers, state.line?.names) },
+      look: {
+        ...look,
+        spotlight: new MessageSpotlight(carriers),
+        marks: new Spotlight(state.line?.names, 1),
+      },
     };
   };
 }

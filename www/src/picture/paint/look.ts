@@ -36,6 +36,8 @@ export interface Look {
   readonly window?: LogWindow | undefined;
   /** The things that a text is about. They are outlined, and such messages get an arrow. */
   readonly spotlight?: Spotlight | undefined;
+  /** The replicas and entries that the narrator names. Unlike a spotlight, this leaves the messages alone. */
+  readonly marks?: Spotlight | undefined;
   /** The names under the pointer in a lesson's text. */
   readonly named?: readonly Name[] | undefined;
   /** True before a lesson has explained terms. */

@@ -20,6 +20,7 @@ import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
 import type { Look, StageParts } from "./look.js";
 import { badgePlaces } from "./marks/badges.js";
+import { drawOutlines } from "./marks/outlines.js";
 import { drawPill, placePills } from "./marks/pills.js";
 import { drawCounters, placeVoterLabels } from "./members/counters.js";
 import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
@@ -139,6 +140,9 @@ export class Painter {
     drawRegions(brush, picture);
     drawRingLegend(brush, legend);
     overlays?.behindReplicas(brush, drawing);
+    if (look.marks) {
+      drawOutlines(brush, drawing, look.marks);
+    }
     drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);

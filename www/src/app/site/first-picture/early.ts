@@ -6,7 +6,7 @@
 
 import words from "../../../../../src/text/en/browsers.json" with { type: "json" };
 import { isTooOld } from "../../../cluster/ui/browser.js";
-import { markSection, opensFirstStep, sectionOf } from "../../route.js";
+import { isFirstVisit, markSection, opensFirstStep, sectionOf } from "../../route.js";
 import { storedChoice } from "../choices.js";
 import { startLanguage } from "./site-language.js";
 
@@ -40,6 +40,7 @@ function showSingleFile(): void {
 
 // The first picture must not flash in other colours.
 document.documentElement.dataset.theme = storedChoice("theme") ?? "system";
+classList.toggle("first-visit", isFirstVisit(location));
 followAddress();
 classList.add("starting");
 if (!isTooOld()) {

@@ -103,7 +103,7 @@ export const columnStyles = css`
   }
   /* The buttons keep their place at the bottom. If the text is too long, it scrolls under the buttons. */
   .act {
-    position: sticky;
+    position: var(--_buttons-position, sticky);
     z-index: 1;
     inset-block-end: 0;
     display: flex;

@@ -4,6 +4,7 @@ import panels from "../../../../../src/text/en/panels.json" with { type: "json" 
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Intervention, StepSubject, View } from "../../../../pkg/raftarium.js";
 import { RESERVED } from "../../../base/text/events/direct-puts.js";
+import type { JournalLine } from "../../../base/text/events/journal.js";
 import { keepPairs, operationText, seconds } from "../../../base/text/names.js";
 import { runSummary } from "../../../base/text/run-summary.js";
 import { joined, say, translated } from "../../../base/text/say.js";
@@ -19,8 +20,11 @@ import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact, subjectsOf } from "./facts.js";
 import type { LiveTour } from "./live.js";
 import type { Replay } from "./replay.js";
-import { factText } from "./sentences.js";
+import { factText, outcomeText } from "./sentences.js";
 import type { TourRoom } from "./tour.js";
+
+/** An outcome displaces the headline for this much wall time. */
+const FRESH_MS = 4000;
 
 export interface Line {
   /**
@@ -64,12 +68,14 @@ export function lineOf(
   }
   const { view } = frame;
   const done = run.interventionsUntil(view.events);
-  const latest =
-    (view.events === 0 ? subjectText(state, run, view, room) : undefined) ??
-    authorsText(state, run, view) ??
-    (fact && fact.kind !== "caption" ? factText(fact) : undefined) ??
-    state.journal.findLast(({ weight, isCommit }) => weight > 0 && !isCommit)?.text ??
-    startText(run, view);
+  const conclusion = fact && fact.kind !== "caption" ? factText(fact) : undefined;
+  const outcome = room.yieldsToHeadline
+    ? !conclusion && done.length > 0 && journalText(state, (it) => isFresh(it, view, state.speed))
+    : (conclusion ??
+      journalText(state, (it) => it.weight > 0 && !it.isCommit) ??
+      startText(run, view));
+  const subject = view.events === 0 ? subjectText(state, run, view, room) : undefined;
+  const latest = subject ?? authorsText(state, run, view) ?? outcome;
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
   return { kind: done.length > 0 ? "outcome" : "background", text, names: [] };
 }
@@ -92,6 +98,20 @@ function subjectText(
   const text = authorsText(state, run, view) ?? startText(run, view);
   const heading = translated(title);
   return text && text !== heading ? say(actions.titled, { title: heading, text }) : heading;
+}
+
+function isFresh({ isMilestone, atUs }: JournalLine, view: View, speed: number): boolean {
+  return Boolean(isMilestone) && view.now_us - atUs < FRESH_MS * 1000 * speed;
+}
+
+function journalText(
+  { journal, ending }: State,
+  matters: (line: JournalLine) => boolean,
+): string | undefined {
+  const line = journal.findLast(matters);
+  return ending && ending.event === line?.event && "answered" in ending.what
+    ? outcomeText(ending)
+    : line?.text;
 }
 
 /** Returns the scenario's text or its current caption, unless the run has overtaken it. */

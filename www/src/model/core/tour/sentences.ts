@@ -1,8 +1,11 @@
 /** Makes the sentence for each fact of a tour. */
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
+import type { Notice } from "../../../../pkg/raftarium.js";
 import { actionText } from "../../../base/text/actions.js";
 import { noticeText } from "../../../base/text/events/notices.js";
 import {
+  answerText,
+  datum,
   keepPairs,
   membershipText,
   operationText,
@@ -18,7 +21,7 @@ import type { ElectionFact, Fact, Outlook, RequestFact } from "./facts.js";
 import { isMajority } from "./hops.js";
 
 /** A narrow line holds about this many words. */
-const NARROW_WORDS = 16;
+const NARROW_WORDS = 18;
 /** A line has room for this many faults. */
 const FAULTS_MAX = 3;
 
@@ -86,6 +89,33 @@ export function factText(fact: Fact): string {
     default:
       return electionText(fact);
   }
+}
+
+/** Describes an event. The list of events gives an answer with its duration, which reads like a log. */
+export function outcomeText(notice: Notice): string {
+  if (!("answered" in notice.what)) {
+    return noticeText(notice);
+  }
+  const { operation, answer } = notice.what.answered;
+  const replica = replicaName(notice.what.answered.replica);
+  const [fields] = Object.values<{ key: string; value?: string }>(operation);
+  const key = datum(fields?.key ?? "");
+  const holds = (value: string | undefined) =>
+    value === undefined
+      ? say(words.answers_no_value, { replica, key })
+      : say(words.answers_value, { replica, key, value: datum(value) });
+  if (answer === "written" || answer === "swapped") {
+    return say(words.answers_saved, { replica, key, value: datum(fields?.value ?? "") });
+  }
+  if (typeof answer === "string" || "too_large" in answer) {
+    return say(words.answers_other, { replica, answer: answerText(answer) });
+  }
+  if ("deleted" in answer) {
+    return answer.deleted.existed ? say(words.answers_deleted, { replica, key }) : holds(undefined);
+  }
+  return "value" in answer
+    ? holds(answer.value.value)
+    : joined("sentences", [holds(answer.not_swapped.found), words.answers_not_swapped]);
 }
 
 /** Divides a caption, in the reader's language, into parts that fit a narrow line. */

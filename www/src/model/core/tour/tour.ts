@@ -39,6 +39,8 @@ export interface TourRoom {
   readonly isNarrow: boolean;
   /** True if no other part shows the scenario's title. */
   readonly needsTitle?: boolean;
+  /** True if the headline takes the place of the line whenever there is nothing to tell. */
+  readonly yieldsToHeadline?: boolean;
 }
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;

@@ -1,11 +1,12 @@
 /** Chooses the text of the cluster's live region, which a screen reader speaks. */
 import type { Notice } from "../../../../pkg/raftarium.js";
-import { isMilestone, noticeText } from "../../../base/text/events/notices.js";
+import { isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { joined } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
 import { holdsTime, type Line } from "./line.js";
 import { isRecount } from "./pacer.js";
+import { outcomeText } from "./sentences.js";
 
 /** If time does not wait, two announcements are at least this far apart, */
 const PAUSE_MS_MIN = 2500;
@@ -42,7 +43,7 @@ export class Voice {
     const busyMs = this.#freeMs - store.platform.nowMs();
     this.#cancelRedraw?.();
     if (sentence || (this.#unsaid.length > 0 && busyMs <= 0)) {
-      this.say(joined("sentences", [...this.#unsaid.splice(0).map(noticeText), sentence]));
+      this.say(joined("sentences", [...this.#unsaid.splice(0).map(outcomeText), sentence]));
     } else if (this.#unsaid.length > 0) {
       // A paused cluster draws no further frame by itself.
       this.#cancelRedraw = store.platform.after(busyMs, () => live.loop?.redraw());

@@ -177,7 +177,7 @@ function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {
   const { replicas, harm, flashes } = scene;
   const named = [
     ...(harm ? evidenceOf(harm).flatMap(({ index }) => index ?? []) : []),
-    ...(look.spotlight?.cells() ?? []),
+    ...((look.marks ?? look.spotlight)?.cells() ?? []),
   ];
   return {
     last: Math.max(lastIndexOf(scene), ...named),

@@ -15,7 +15,8 @@ export interface Outline extends Rect {
  */
 export function drawOutlines(
   brush: Brush,
-  { scene, look: { spotlight }, layout, grid }: Drawing,
+  { scene, look, layout, grid }: Drawing,
+  spotlight = look.spotlight,
 ): void {
   if (!spotlight || scene.harm) {
     return;
