@@ -1,4 +1,4 @@
-// Measures six first visits: built notes, a table with answers, a cluster in a page, a story, a frame and the site.
+// Measures seven first visits: built notes, a table with answers, a cluster in a page, a story, a frame, the laboratory and lesson 1.
 //
 //     cargo xtask build && node benches/first-load.mjs
 //
@@ -12,7 +12,7 @@
 
 import { parseArgs } from "node:util";
 
-import { serveVisits, VISITS } from "../www/tests/visits.mjs";
+import { addressOf, serveVisits, VISITS } from "../www/tests/visits.mjs";
 import { DIST, launch, quantile } from "./browser.mjs";
 
 const { values: options } = parseArgs({
@@ -48,7 +48,7 @@ async function visit({ address }, name, isThrottled = true) {
     await session.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
   }
   await page.addInitScript(stopwatch(VISITS[name]));
-  await page.goto(address + name, { waitUntil: "commit" });
+  await page.goto(address + addressOf(name), { waitUntil: "commit" });
   await page.waitForFunction("window.liveMs", undefined, { timeout: 120_000, polling: 200 });
   const liveMs = await page.evaluate("liveMs");
   await page.close();

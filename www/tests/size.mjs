@@ -1,4 +1,4 @@
-// Checks the compressed sizes of six first visits, `raftarium.js` and `raftarium/node` against
+// Checks the compressed sizes of seven first visits, `raftarium.js` and `raftarium/node` against
 // `packaging/limits.json`. The argument is the folder of the files for embedding.
 //
 //     cargo xtask test size
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "@playwright/test";
-import { serveVisits, VISITS } from "./visits.mjs";
+import { addressOf, serveVisits, VISITS } from "./visits.mjs";
 
 const DIST = fileURLToPath(new URL("../dist/", import.meta.url));
 const limitsText = readFileSync(new URL("../packaging/limits.json", import.meta.url), "utf8");
@@ -33,7 +33,7 @@ const browser = await chromium.launch({
 });
 for (const [name, isLive] of Object.entries(VISITS)) {
   const page = await browser.newPage();
-  await page.goto(server.address + name);
+  await page.goto(server.address + addressOf(name));
   await page.waitForFunction(`Boolean(${isLive})`, undefined, { timeout: 120_000 });
   // A download that the first frames start counts too.
   await page.waitForTimeout(500);

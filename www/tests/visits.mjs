@@ -1,4 +1,4 @@
-// Six first visits, whose bytes `size.mjs` checks and whose times `benches/first-load.mjs` measures.
+// Seven first visits, whose bytes `size.mjs` checks and whose times `benches/first-load.mjs` measures.
 
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -34,8 +34,12 @@ export const VISITS = {
   cluster: hasControls,
   story: 'document.querySelector("raft-story")?.steps',
   frame: hasControls,
+  laboratory: hasControls,
   site: `${cluster}?.snapshot?.view.leader`,
 };
+
+/** Returns the address of a visit, relative to the server. The visit `site` is to lesson 1. */
+export const addressOf = (/** @type {string} */ name) => (name === "site" ? "site#learn" : name);
 
 const SHIPPED = fileURLToPath(new URL("../../target/shipped", import.meta.url));
 
@@ -70,6 +74,7 @@ export async function serveVisits(/** @type {string} */ site, shipped = SHIPPED)
     "/cluster": `${head}<raft-cluster></raft-cluster>`,
     "/story": `${head}<raft-story>replicas: a b c\na wins\nput x=1 at a\na sends to all</raft-story>`,
     "/frame": readFileSync(join(site, isLight ? "player.html" : "frame.html")),
+    "/laboratory": readFileSync(join(site, "index.html")),
     "/site": readFileSync(join(site, "index.html")),
   };
   /** @type {Map<string, Buffer>} */

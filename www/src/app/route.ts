@@ -73,6 +73,9 @@ function hasProgress(): boolean {
  */
 export function markSection(section: Section): void {
   document.body.dataset.section = section;
+  if (section === "learn") {
+    document.body.classList.remove("first-visit");
+  }
   markLanguage();
   for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
     if (link.hash === `#${section}`) {

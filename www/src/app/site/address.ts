@@ -6,8 +6,10 @@
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { State } from "../../model/core/state.js";
+import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";
+import { withLessons } from "./lessons.js";
 import { Places } from "./places.js";
 import { lessonFragment, needsDownload, openLesson } from "./sections.js";
 
@@ -91,9 +93,12 @@ export class AddressBar {
       cluster.scenario = location.hash;
     } else if (sectionOf(location) === "learn") {
       this.#written = location.hash;
-      this.#openLesson(location.hash);
+      withLessons(
+        cluster,
+        () => sectionOf(location) === "learn" && this.#openLesson(this.#written),
+      );
     } else if (isAway() && !cluster.hasAttribute("scenario")) {
-      openLesson("", cluster);
+      withLessons(cluster, () => isAway() && openLesson("", cluster));
     }
   }
 
@@ -174,6 +179,10 @@ export class AddressBar {
     dropPunctuation();
     const { hash } = location;
     const section = sectionOf(location);
+    if (section === "learn" && !GUIDE.value) {
+      withLessons(this.#cluster, () => this.#follow());
+      return;
+    }
     if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(section)) {
       this.#written = hash;
       void this.#restore(section);
@@ -219,7 +228,8 @@ export class AddressBar {
     const { controller } = this.#cluster;
     clearTimeout(this.#planned?.timer);
     this.#planned = undefined;
-    if (isAway() || this.#mode === "faulty") {
+    const awaitsGuide = sectionOf(location) === "learn" && !GUIDE.value;
+    if (isAway() || awaitsGuide || this.#mode === "faulty") {
       return;
     }
     this.#writtenMs = performance.now();

@@ -12,6 +12,7 @@ import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { fileText } from "../../model/core/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Section, sectionOf } from "../route.js";
+import { withLessons } from "./lessons.js";
 import { loadEditor, loadOwn, loadTeachers } from "./sections.js";
 
 /** A figure is a story or a table. A file is superseded if the user has opened something else during a download. */
@@ -104,8 +105,14 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
         return;
       case "progress":
         show("learn");
-        cluster?.controller.guide.school.progress.read(only.text);
-        return cluster?.controller.guide.school.openPage({ kind: "lessons" });
+        if (cluster) {
+          withLessons(cluster, () => {
+            const { school } = cluster.controller.guide;
+            school.progress.read(only.text);
+            school.openPage({ kind: "lessons" });
+          });
+        }
+        return;
       case "homework":
         if (!cluster?.controller.state.guide?.exercise) {
           show("laboratory");

@@ -4,8 +4,6 @@
  */
 import browsers from "../../../../src/text/en/browsers.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import { AddressBar } from "./address.js";
-import "../element/included.js";
 import { noteEntry } from "../../base/loading/entry.js";
 import { loadingText } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
@@ -17,15 +15,17 @@ import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
 import { keepToursInBrowser } from "../../cluster/ui/tour-setting.js";
 import { restoreWayBack } from "../../cluster/ui/way-back.js";
-import type { Haste } from "../../features/guide/guide.js";
+import * as view from "../element/cluster-view.js";
 import { isPastFirstStep } from "../element/parts/downloads.js";
-import { CONTROLS, INSTRUMENTS, PANELS } from "../element/parts/groups.js";
-import { RaftCluster } from "../element/raft-cluster.js";
-import { PROGRESS_KEY, type Section, sectionOf } from "../route.js";
+import { CONTROLS, GUIDE, INSTRUMENTS, PANELS } from "../element/parts/groups.js";
+import { CLUSTER_VIEW, RaftCluster } from "../element/raft-cluster.js";
+import { isFirstVisit, type Section, sectionOf } from "../route.js";
+import { AddressBar } from "./address.js";
 import { followChoice } from "./choices.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
 import { listenEverywhere } from "./keys.js";
+import { prepareLessons } from "./lessons.js";
 import { showNotLoaded, showSection } from "./sections.js";
 import { keepTitle } from "./title.js";
 
@@ -46,14 +46,11 @@ const cluster = document.querySelector("raft-cluster");
 restoreWayBack();
 keepToursInBrowser();
 showSection(sectionOf(location), cluster);
+CLUSTER_VIEW.value = view;
 RaftCluster.define();
 if (cluster) {
-  const { guide } = cluster.controller;
   cluster.controller.fillsWindow = true;
-  guide.ownsPage = true;
-  guide.homework.keepsInBrowser = true;
-  guide.school.progress.keepInBrowser(PROGRESS_KEY);
-  guide.school.hasOpening = true;
+  prepareLessons(cluster);
 }
 
 submitByScript(document);
@@ -77,15 +74,17 @@ if (cluster) {
   handOver(cluster);
   keepTitle(cluster);
   listenEverywhere(cluster);
-  // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
   const { controller } = cluster;
   // On the site, every run is one that the reader has opened, so it is explained from its start.
   cluster.addEventListener("raft-ready", () => controller.tour.on("act"));
+  // Each section is one press away, so fetch the rest once the first run is under way. A newcomer may only look.
+  const isNewcomer = isFirstVisit(location);
   const stopWatching = controller.observe({
     drawFrame() {
-      if (document.body.dataset.section === "laboratory" || isPastFirstStep(controller.state)) {
+      const isInLaboratory = document.body.dataset.section === "laboratory";
+      if ((isInLaboratory && !isNewcomer) || isPastFirstStep(controller.state)) {
         stopWatching();
-        for (const group of [CONTROLS, PANELS, INSTRUMENTS]) {
+        for (const group of [CONTROLS, GUIDE, PANELS, INSTRUMENTS]) {
           group.prefetch();
         }
       }
@@ -118,11 +117,6 @@ followChoice("theme", (value) => {
     } else {
       element?.setAttribute("theme", value);
     }
-  }
-});
-followChoice("pace", (value) => {
-  if (cluster) {
-    cluster.controller.guide.haste = value as Haste;
   }
 });
 
@@ -179,7 +173,11 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^=
     const isInLesson =
       document.body.dataset.section === "learn" && !cluster?.controller.state.guide?.exercise;
     if (link.hash === "#learn" && isInLesson) {
-      cluster?.controller.guide.school.openPage({ kind: "lessons" });
+      cluster?.controller.guide?.school.openPage({ kind: "lessons" });
+    } else if (link.hash === "#learn" && document.body.classList.contains("first-visit")) {
+      // A newcomer wants the first lesson, and not a guide to the laboratory's cluster.
+      location.hash = "#learn.lesson-1";
+      return;
     }
     address?.returnTo(sectionOf({ hash: link.hash, search: "" } as Location));
   });

@@ -53,7 +53,7 @@ export class Places {
     if (this.#hasGuide) {
       this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
       // An open guide would take the run back to its start.
-      controller.guide.close();
+      controller.guide?.close();
     }
   }
 
@@ -88,7 +88,7 @@ export class Places {
     this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
     // The guide must close first, or it would take charge of the new cluster.
     await cluster.updateComplete;
-    controller.guide.beginAt(0);
+    controller.guide?.beginAt(0);
     controller.set({ coursePage: undefined, guide: undefined });
     controller.say("");
     this.open(this.#run ?? FIRST_SCENARIO);

@@ -43,7 +43,7 @@ export function keepTitle(cluster: RaftCluster): void {
 
 function namesOf({
   state: { run, guide, coursePage },
-  guide: { school },
+  guide: lessonsGuide,
 }: GuidedController): string[] {
   const { section } = document.body.dataset;
   if (section === "laboratory") {
@@ -64,6 +64,6 @@ function namesOf({
     ? [words.exam]
     : [
         say(lessons.lesson, { number: chapter + 1 }),
-        translated(school.chapters[chapter]?.title ?? ""),
+        translated(lessonsGuide.school.chapters[chapter]?.title ?? ""),
       ];
 }

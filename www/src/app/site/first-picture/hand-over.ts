@@ -1,12 +1,15 @@
+import { GUIDE } from "../../element/parts/groups.js";
 import type { RaftCluster } from "../../element/raft-cluster.js";
 import { sectionOf } from "../../route.js";
+import { withLessons } from "../lessons.js";
 import { loadOwn } from "../sections.js";
 
 /**
  * Takes over the first picture (the HTML that the page shows before any script has arrived). From now
  * on it is shown only while the lessons are at their opening.
  */
-export function handOver({ controller }: RaftCluster): void {
+export function handOver(cluster: RaftCluster): void {
+  const { controller } = cluster;
   const picture = document.querySelector<HTMLElement>(".first-picture");
   if (!picture) {
     return;
@@ -37,6 +40,10 @@ export function handOver({ controller }: RaftCluster): void {
   };
   if (sectionOf(location) === "own") {
     void loadOwn().then(begin);
+  } else if (sectionOf(location) === "learn") {
+    // The opening stays until the guide has taken it over, but must not cover the message about a failed download.
+    withLessons(cluster, begin);
+    GUIDE.load().catch(follow);
   } else {
     begin();
   }
