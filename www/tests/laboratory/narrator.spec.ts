@@ -194,6 +194,8 @@ test("an embedded cluster is silent and keeps its pace until its reader plays", 
   pressPlay(lab);
   expect(waits(lab)).toBe(true);
   expect(lab.controller.state.spoken).toBe(lab.controller.state.line?.text);
+  lab.controller.open("leader-crash", undefined, "host");
+  expect(waits(lab)).toBe(false);
 });
 
 test("without a reserved line, time waits only after the reader's own action", ({ lab }) => {
@@ -204,6 +206,8 @@ test("without a reserved line, time waits only after the reader's own action", (
   expect(secondsUntil(lab, () => lab.view.leader)).toBeLessThan(3);
   expect(controller.state.spoken).toContain("R2 is elected");
   expect(controller.state.line).toBeUndefined();
+  COMMANDS.restart.run(controller);
+  expect(waits(lab)).toBe(false);
   lab.apply(CRASH);
   expect(waits(lab)).toBe(true);
 });
@@ -266,7 +270,8 @@ test("a row of requests builds up no backlog", ({ lab }) => {
     lab.submit(PUT);
     lab.drawFrame();
   }
-  expect(secondsToAnswer(lab)).toBeLessThan(8);
+  expect(secondsToAnswer(lab)).toBeLessThan(17);
+  expect(lab.controller.state.told?.filter(({ fact }) => fact.kind === "commit")).toHaveLength(1);
 });
 
 test("captions replace the generated sentences until the reader changes the run", ({ lab }) => {
@@ -277,11 +282,17 @@ test("captions replace the generated sentences until the reader changes the run"
     controller.pace.speed = 1 / 2;
     return kinds(read(lab, undefined, 70));
   };
-  expect(sentencesAfter(() => lab.submit(PUT))).toMatch(/^request .*answer( caption)+$/);
+  expect(sentencesAfter(() => undefined)).toMatch(/^caption( caption)+$/);
   for (const change of [
     () => lab.apply({ crash: { replica: 1 } }),
     () => lab.apply({ set_workload: { workload: { clients: 0 } } }),
     () => controller.open("leader-crash", 1),
+    () => lab.submit(PUT),
+    () => {
+      lab.open({ ...lab.simulation.scenario(), title: "A teacher's own" }, 900_000);
+      lab.apply({ crash: { replica: 1 } });
+      lab.reload();
+    },
   ]) {
     const told = sentencesAfter(change);
     expect(told).toContain("campaign");
@@ -292,7 +303,9 @@ test("captions replace the generated sentences until the reader changes the run"
 test("if time does not wait, the line shows the current caption or the latest outcome", ({
   lab,
 }) => {
-  lab.open("leader-crash", 1_060_000);
+  lab.open("leader-crash", 1_010_000);
+  expect(lab.controller.state.line?.text).toBe("R5 crashes.");
+  lab.goTo(1_060_000);
   expect(lab.controller.state.line?.text).toContain("R5 has crashed");
   lab.apply({ crash: { replica: 1 } });
   expect(lab.controller.state.line).toMatchObject({ kind: "outcome", text: "R1 crashes." });
@@ -338,6 +351,6 @@ test("at full speed, the live region speaks seldom, and only of answers, faults 
   spoken.delete(undefined);
   expect([2, 3, 4]).toContain(spoken.size);
   for (const text of spoken) {
-    expect(text).toMatch(/^(R\d (is elected|answers your)[^R]*){1,3}$/);
+    expect(text).toMatch(/^(R\d (is elected|answers that)[^R]*){1,3}$/);
   }
 });

@@ -1,13 +1,13 @@
 /** A visitor acts at random. After each action, the page's sentences are compared with the core's own record. */
 import { type Action, MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
 import { actionIn } from "../../src/base/text/events/journal.js";
-import { noticeText, noticeWeight } from "../../src/base/text/events/notices.js";
+import { noticeWeight } from "../../src/base/text/events/notices.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { hasConsequences } from "../../src/model/core/tour/faults.js";
 import { holdsTime } from "../../src/model/core/tour/line.js";
-import { factText } from "../../src/model/core/tour/sentences.js";
+import { factText, outcomeText } from "../../src/model/core/tour/sentences.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { generator, seeds } from "../wide.js";
@@ -123,7 +123,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
     expect(line, trail).toContain("put x = direct");
   } else {
     expect(
-      latest.map((notice) => textIn(noticeText(notice))),
+      latest.map((notice) => textIn(outcomeText(notice))),
       trail,
     ).toContain(line);
   }

@@ -76,7 +76,7 @@ if (cluster) {
   listenEverywhere(cluster);
   const { controller } = cluster;
   // On the site, every run is one that the reader has opened, so it is explained from its start.
-  cluster.addEventListener("raft-ready", () => controller.tour.on("act"));
+  cluster.addEventListener("raft-ready", () => controller.tour.opened("person"));
   // Each section is one press away, so fetch the rest once the first run is under way. A newcomer may only look.
   const isNewcomer = isFirstVisit(location);
   const stopWatching = controller.observe({

@@ -10,7 +10,7 @@ import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
-import { leavesNarration, narrationNow, narrationSeed } from "../../model/core/time/narration.js";
+import { narrationNow, narrationSeed, readersActions } from "../../model/core/time/narration.js";
 import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
@@ -186,7 +186,9 @@ export class RaftNarrationPanel extends Part {
 
   get #isChanged(): boolean {
     const { state } = this.controller;
-    return leavesNarration(state, state.shown.frame?.view.events ?? 0);
+    return readersActions(state, state.shown.frame?.view.events ?? 0).some(
+      ({ action }) => !isRoutine(action),
+    );
   }
 
   /**

@@ -321,7 +321,7 @@ export class Controller extends Store {
     }
     const opened = this.session.open(source, seed);
     if (opened) {
-      this.tour.on(by === "person" ? "act" : "move");
+      this.tour.opened(this.fillsWindow ? "person" : by);
       this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
     }
     return opened;

@@ -254,8 +254,6 @@ export class Requests {
       if (isSent && actions.attemptQuietly({ leave: { client } })) {
         this.#deliverRequest(client, replica);
       }
-      // The next frame must find all these actions in the recording, to recognise them as one put.
-      run.checkpoint();
       // A new branch would be named after its first action, which only prepares the client.
       const { shown } = run.call("branches");
       if (shown !== branch) {

@@ -167,7 +167,10 @@ export class RaftFlaws extends Part {
       // Timers that never expire suit only the recorded actions of a table, which a new cluster lacks.
       const isScripted = timing.election_timeout_ticks_min >= FROZEN_TICKS;
       const scenario = isScripted ? { replicas, candidates_catch_up: false } : run.scenario;
-      this.controller.open({ ...scenario, rules: isOn ? [...others, name] : others }, seed);
+      this.controller.open(
+        { ...scenario, story: "", rules: isOn ? [...others, name] : others },
+        seed,
+      );
       for (const flaw of flaws.filter((flaw) => isScripted || flaw !== first)) {
         this.#set(flaw, true);
       }

@@ -3,7 +3,6 @@
  * are known if the branch has reached them before.
  */
 import type { Intervention, StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
-import { joinPuts } from "../../../base/text/events/direct-puts.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { FIRST_SCENARIO, type State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
@@ -55,10 +54,11 @@ export function narrationNow(
 }
 
 /** True if the narration may have been written for the run's recorded actions. That of a built-in scenario was not. */
-export function mayNarrateRecording({ run, shipped }: State): boolean {
-  return (
-    Boolean(run?.recorded.length) && !shipped.some(({ title }) => title === run?.scenario.title)
-  );
+export function mayNarrateRecording({ run, shipped, source }: State): boolean {
+  // A link leaves its scenario as the source. It does not say whether the steps' author or a reader made its actions.
+  const isLink = typeof source === "object" && "story" in source && Array.isArray(source.story);
+  const isShipped = shipped.some(({ title }) => title === run?.scenario.title);
+  return Boolean(run?.recorded.length) && !isShipped && !isLink;
 }
 
 /** Returns the actions up to an event that the narration's author did not make. */
@@ -67,25 +67,14 @@ export function readersActions(state: State, events: number): readonly Intervent
   return done.slice(mayNarrateRecording(state) ? state.run?.openedActionsKept : 0);
 }
 
-/** True if the reader has changed more than a few requests do, so that the narration may be untrue. */
-export function leavesNarration(state: State, events: number): boolean {
-  const { run } = state;
-  const own = joinPuts(readersActions(state, events), ({ action }) => action);
-  // Any action in the middle of an author's recording abandons the rest of it.
-  const isCutShort =
-    mayNarrateRecording(state) && run?.openedActionsKept !== run?.openedActions.length;
-  return own.some(
-    ({ action, put }) => isCutShort || !(put || "request" in action || "mislead" in action),
-  );
-}
-
 /** Returns the author's captions, if they are still true at an event. The laboratory's opening uses generated sentences. */
 export function captionsAt(state: State, events: number): readonly Step[] {
   const { run, source } = state;
   if (!run || typeof run.scenario.story === "string" || source === FIRST_SCENARIO) {
     return [];
   }
-  return narrationSeed(run) !== undefined || leavesNarration(state, events)
+  // Even a request changes who gets which message when, and so perhaps who wins the next election.
+  return narrationSeed(run) !== undefined || readersActions(state, events).length > 0
     ? []
     : run.scenario.story;
 }

@@ -10,12 +10,7 @@ import { runSummary } from "../../../base/text/run-summary.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
-import {
-  captionsAt,
-  mayNarrateRecording,
-  narrationSeed,
-  readersActions,
-} from "../time/narration.js";
+import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact, subjectsOf } from "./facts.js";
 import type { LiveTour } from "./live.js";
@@ -124,11 +119,7 @@ function authorsText(state: State, run: RunningWorld, view: View): string | unde
   const steps = captionsAt(state, view.events);
   const reached = run.look((world) => world.story()) ?? [];
   const since = reached.at(-1)?.events ?? 0;
-  // Until the last caption, the author chooses which of the run's own events are worth a sentence.
-  const isOvertaken =
-    readersActions(state, view.events).some(({ after_events }) => after_events >= since) ||
-    (reached.length === steps.length &&
-      state.journal.some(({ event, isMilestone }) => isMilestone && event > since));
+  const isOvertaken = state.journal.some(({ event, isMilestone }) => isMilestone && event > since);
   if (steps.length === 0 || isOvertaken) {
     return undefined;
   }

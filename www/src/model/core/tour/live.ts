@@ -11,7 +11,7 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
-import { captionsAt, readersActions } from "../time/narration.js";
+import { captionsAt } from "../time/narration.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
@@ -63,6 +63,8 @@ export class LiveTour implements Flow {
   #captions: CaptionReporter | undefined;
   #faults: FaultReporter | undefined;
   #request: RequestReporter | undefined;
+  /** The topic that the request explains. */
+  #topic = "";
   #hasBegun = false;
 
   constructor(uses: Needs, run: RunningWorld, topics: Topics, owner: Owner) {
@@ -118,6 +120,10 @@ export class LiveTour implements Flow {
   }
 
   ended(): void {
+    // A reader who skips a request does not want the next one in full.
+    if (this.#request) {
+      this.#topics.add(this.#topic, this.#uses.live.frame?.view.events ?? 0);
+    }
     this.#owner.ended();
   }
 
@@ -150,7 +156,8 @@ export class LiveTour implements Flow {
 
   #advance(world: Simulation, view: View, notices: readonly Notice[]): void {
     const { pacer } = this;
-    if (!this.waits && notices.some((notice) => isMilestone(notice) || actionIn(notice))) {
+    const lingers = !this.waits || (this.#captions && pacer.isRead);
+    if (lingers && notices.some((notice) => isMilestone(notice) || actionIn(notice))) {
       // The last sentence has stayed as the outcome, and is now out of date.
       pacer.dismiss();
     }
@@ -161,13 +168,15 @@ export class LiveTour implements Flow {
     const reporters = [this.#captions, this.#faults, this.#request].flatMap((it) => it ?? []);
     pacer.observe(world, view, notices, reporters);
     if (this.#request?.isOver) {
+      this.#topics.add(this.#topic, view.events);
       this.#request = undefined;
     }
     // A note must not delay an answer.
     if (pacer.fact && pacer.isRead && !this.#request) {
       const notes = this.#faults ? notesAfter(pacer.fact, world, view) : [];
-      const note = notes.find(({ kind }) => this.#topics.isNew(kind, view.events));
+      const note = notes.find(({ kind }) => !this.#topics.has(kind));
       if (note) {
+        this.#topics.add(note.kind, view.events);
         pacer.show(note);
       } else if ("operation" in pacer.fact) {
         pacer.dismiss();
@@ -198,11 +207,12 @@ export class LiveTour implements Flow {
     const direct = notices.map(directPutIn).findLast(Boolean);
     const client = own?.current && !own.away ? own : direct && clientIn(view, direct.client);
     const request = client?.current && { client: client.id, ...client.current };
-    if (!request) {
+    // The captions describe their author's requests.
+    if (!request || this.#captions) {
       return;
     }
     const followed = this.#request?.follows(request) ? this.#request : undefined;
-    // A row of requests would build up a backlog, so only the last one is told, unless one is in trouble.
+    // A row of requests would build up a backlog, so only the last one is explained, unless one is in trouble.
     const isOvertaken = client.queued > 0 && isViable(view, view.leader) && !followed?.hasWaited;
     if (this.#request && (isOvertaken || !followed)) {
       this.#request = undefined;
@@ -211,18 +221,14 @@ export class LiveTour implements Flow {
     if (followed || isOvertaken) {
       return;
     }
-    const sent = readersActions(this.#uses.store.state, view.events)
-      .flatMap(({ action }) => ("request" in action ? action.request : []))
-      .findLast(({ operation }) => JSON.stringify(operation) === JSON.stringify(request.operation));
-    // The captions describe their author's requests.
-    if (sent || !this.#captions) {
-      // Each way to read has steps of its own.
-      const topic =
-        "get" in request.operation ? tagOf(sent?.reads ?? view.protocol.reads ?? "log") : "write";
-      const isKnown = !this.#topics.isNew(topic, view.events);
-      const timeoutUs = this.#run.scenario.clients.request_timeout_us;
-      this.#request = new RequestReporter(request, timeoutUs, isKnown);
-    }
+    // Each way to read has steps of its own.
+    const sent = this.#run.latest(view.now_us, (action) =>
+      "request" in action ? action.request : undefined,
+    );
+    this.#topic =
+      "get" in request.operation ? tagOf(sent?.reads ?? view.protocol.reads ?? "log") : "write";
+    const timeoutUs = this.#run.scenario.clients.request_timeout_us;
+    this.#request = new RequestReporter(request, timeoutUs, this.#topics.has(this.#topic));
   }
 
   #chooseFaults(view: View, notices: readonly Notice[]): void {
@@ -243,7 +249,7 @@ export class LiveTour implements Flow {
       return;
     }
     const { events, now_us: atUs } = view;
-    // After a seek, the later facts are told anew.
+    // After a seek, the later facts are explained anew.
     const past = (store.state.told ?? []).filter((it) =>
       it.events === events ? JSON.stringify(it.fact) !== JSON.stringify(fact) : it.events < events,
     );

@@ -9,11 +9,12 @@ const ENTRIES_IN_SIGHT = 4;
 export class Topics {
   readonly #events = new Map<string, number>();
 
-  /** Returns true the first time that a topic comes up. */
-  isNew(topic: string, events: number): boolean {
-    const first = this.#events.get(topic);
-    this.#events.set(topic, first ?? events);
-    return first === undefined;
+  has(topic: string): boolean {
+    return this.#events.has(topic);
+  }
+
+  add(topic: string, events: number): void {
+    this.#events.set(topic, this.#events.get(topic) ?? events);
   }
 
   forgetFrom(events: number): void {

@@ -46,7 +46,7 @@ export interface TourRoom {
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
 
 export class Tour {
-  /** It is undefined in a lesson, whose guide does the explaining. */
+  /** The room is undefined in a lesson, whose guide does the explaining. */
   room: TourRoom | undefined;
   readonly voice: Voice;
   readonly #uses: Needs;
@@ -90,6 +90,12 @@ export class Tour {
       this.#uses.pace.remove(this.#replay.flow);
     }
     this.#applyRule();
+  }
+
+  /** Takes note of a new run. One that a script has opened keeps its timing until the reader plays or acts. */
+  opened(by: By): void {
+    this.on(by === "person" && this.room?.line !== "on_demand" ? "act" : "skip");
+    this.on("move");
   }
 
   /** Takes note of an action or a request that has been applied. */
