@@ -30,7 +30,9 @@ test("the document itself asks for the core, once, before any script does", asyn
   expect(asked).toEqual(["link"]);
 });
 
-test("until the first step waits only what the document names is loaded", async ({ page }) => {
+test("until the first step waits only the guide and what the document names are loaded", async ({
+  page,
+}) => {
   // The page itself records the moment, since it loads the other parts right afterwards.
   await page.addInitScript(() => {
     const loaded = new Promise((resolve) => {
@@ -53,8 +55,28 @@ test("until the first step waits only what the document names is loaded", async 
   expect(loaded).toContainEqual(expect.stringMatching(/\.wasm$/));
   const document = await readFile(new URL("../../dist/index.html", import.meta.url), "utf8");
   const named = loaded.filter((url) => document.includes(url.slice(url.lastIndexOf("/") + 1)));
-  expect(named).toEqual(loaded);
+  expect(loaded.filter((url) => !named.includes(url)).join()).not.toMatch(
+    /controls-|panels-|lessons-|instrument-|\.wasm/,
+  );
   await page.waitForFunction(() => customElements.get("raft-help") !== undefined);
+});
+
+test("a first visit runs the laboratory, and loads the guide and the panels on first use", async ({
+  page,
+}) => {
+  const cluster = await openAsVisitor(page, "");
+  await expect(cluster.locator("raft-now .paced")).toBeVisible();
+  const loaded = () =>
+    page.evaluate(() =>
+      ["raft-guide", "raft-help", "raft-instrument"].filter((name) => customElements.get(name)),
+    );
+  expect(await loaded()).toEqual([]);
+  await cluster.getByRole("button", { name: "Pause", exact: true }).click();
+  await expect.poll(loaded).toEqual(["raft-help", "raft-instrument"]);
+  await page.getByRole("link", { name: "Learn", exact: true }).click();
+  await expect(page.getByRole("heading", { name: "One computer holds your value" })).toBeVisible();
+  await page.goBack();
+  await expect(cluster.locator("raft-transport")).toBeVisible();
 });
 
 test("a part that can't be loaded is told of, and the world goes on", async ({

@@ -61,6 +61,8 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const releases = [await holdBack(page, CORE), await holdBack(page, MAIN_SCRIPT)];
     await page.goto("./", { waitUntil: "commit" });
+    await expect(page.locator(".welcome")).toBeInViewport({ ratio: 1 });
+    await page.getByRole("link", { name: "Start lesson 1" }).click();
     await expect(page.getByText("Raftarium teaches Raft")).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole("link", { name: "All lessons" })).toBeInViewport();
     await page.getByRole("button", { name: "Crash" }).click();
@@ -90,8 +92,10 @@ test("only the addresses of the first step show it before the main script runs",
   complaints,
 }) => {
   await holdBack(page, MAIN_SCRIPT);
-  const first = ["", "#learn", "#learn.lesson-1", "?from=a-newsletter"];
+  const first = ["#learn", "#learn.lesson-1"];
   const others = [
+    "",
+    "?from=a-newsletter",
     "#laboratory",
     "#own",
     "#course",
@@ -118,7 +122,7 @@ test("only the addresses of the first step show it before the main script runs",
 
 test("a visitor can leave the first step before the core has arrived", async ({ page }) => {
   const release = await holdBack(page, CORE);
-  await page.goto("./", { waitUntil: "domcontentloaded" });
+  await page.goto("./#learn", { waitUntil: "domcontentloaded" });
   await page.getByRole("link", { name: "Laboratory" }).click();
   await expect(page.locator(".first-picture")).toBeHidden();
   await page.getByRole("link", { name: "Your own Raft" }).click();
@@ -136,7 +140,7 @@ for (const colorScheme of ["light", "dark"] as const) {
   }) => {
     await page.emulateMedia({ colorScheme });
     const release = await holdBack(page, CORE);
-    await page.goto("./", { waitUntil: "domcontentloaded" });
+    await page.goto("./#learn", { waitUntil: "domcontentloaded" });
     expect(await colourOf(page, page.locator(".first-stage"))).toEqual(GROUNDS[colorScheme]);
 
     await page.evaluate(() => {
@@ -163,7 +167,7 @@ test("the page says so if its core or its script can't be loaded", async ({ page
   ];
   for (const { url, message } of failures) {
     await page.route(url, (route) => route.abort());
-    for (const address of ["", "#laboratory"]) {
+    for (const address of ["#learn", "#laboratory"]) {
       await page.goto("about:blank");
       await page.goto(`./${address}`);
       await expect(page.getByRole("alert")).toContainText(message);

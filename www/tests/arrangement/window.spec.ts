@@ -1,0 +1,57 @@
+/** Our own site fits the window, from a phone on its side to a projector. */
+import { call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js";
+import { boxOf } from "../looks.js";
+import { button } from "./embed.js";
+
+test("the sentence, the stage, the form and Play are in sight together, and a sentence moves nothing", async ({
+  page,
+}) => {
+  const cluster = await openAsVisitor(page, "");
+  const sentence = cluster.locator("raft-now .paced");
+  const stage = cluster.locator("raft-stage");
+  for (const [width, height] of [
+    [844, 390],
+    [932, 430],
+    [683, 512],
+    [360, 740],
+    [1280, 720],
+    [1920, 1080],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await call(cluster, ({ controller }) => controller.open("first-election"));
+    await goTo(cluster, 500_000);
+    await expect(cluster.locator("raft-situation")).toBeVisible();
+    const before = await boxOf(stage);
+    await call(cluster, ({ controller }) => controller.apply({ crash: { replica: 2 } }));
+    await laidOut(cluster);
+    await expect(cluster.locator("raft-situation")).toBeHidden();
+    expect(await boxOf(stage)).toEqual(before);
+    for (const part of [sentence, stage, button(cluster, "Put"), button(cluster, "Play")]) {
+      await expect(part, `${width}×${height}`).toBeInViewport({ ratio: 0.99 });
+    }
+    const box = await boxOf(sentence);
+    expect(box.y + box.height).toBeLessThan(before.y);
+    if (width >= 1280) {
+      const size = await sentence.evaluate((it) =>
+        Number.parseFloat(getComputedStyle(it).fontSize),
+      );
+      expect(size / height).toBeCloseTo(0.03, 2);
+    }
+  }
+  const isMarked = await call(cluster, ({ shadowRoot }) => {
+    const marks = shadowRoot?.querySelector("raft-stage")?.drawing?.look.marks;
+    return [1, 2].map((id) => marks?.names(id));
+  });
+  expect(isMarked).toEqual([false, true]);
+});
+
+test("at 400 %, a lesson scrolls as one page", async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 180 });
+  const cluster = await openAsVisitor(page, "#learn.lesson-2.1.2");
+  await expect(cluster.locator("raft-guide h2")).toBeVisible();
+  for (const part of [".guided", "raft-guide"]) {
+    expect(
+      await cluster.locator(part).evaluate((it) => it.scrollHeight - it.clientHeight),
+    ).toBeLessThan(2);
+  }
+});
