@@ -11,12 +11,12 @@ const REPORT = fileURLToPath(
 
 /** The address of each page, the start of its title, and the part that arrives last. */
 const PAGES = [
-  ["", "Learn Raft", ".first-next"],
+  ["#learn", "Learn Raft", ".first-next"],
   ["#learn.lesson-1.1.5", "Lesson 1", "raft-guide-bar form"],
   ["#learn.lessons", "All lessons", "raft-lessons .big"],
   ["#learn.exam", "Exam", "raft-lessons .big"],
   ["#learn.rules", "Raft’s rules", "raft-lessons .big"],
-  ["#laboratory", "Laboratory", "raft-now button"],
+  ["#laboratory", "Laboratory", "raft-transport button"],
   ["#teachers", "Grade homework", "raft-grading h3"],
   ["#teachers.ready", "Ready exercises", "raft-ready button"],
   ["#teachers.exercise", "Make an exercise", "raft-teachers a.button"],

@@ -144,9 +144,10 @@ test("the events that matter are announced, not all of them", async ({ sharedPag
   await goTo(cluster, 0);
   const announced = cluster.locator(".voice");
   await announced.evaluate((region) => {
-    Object.assign(window, { told_: [] });
+    const told_: string[] = [];
+    Object.assign(window, { told_ });
     new MutationObserver(() => {
-      (window as unknown as { told_: string[] }).told_.push(region.textContent ?? "");
+      told_.push(region.textContent ?? "");
     }).observe(region, { childList: true, characterData: true, subtree: true });
   });
   // So slow that no announcement has more to say than its three sentences, on any machine.

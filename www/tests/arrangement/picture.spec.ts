@@ -93,11 +93,10 @@ test("the sentence names the awaited entry, and each step names its event", asyn
   await expect(sentence).toContainText("needs a majority");
 });
 
-test("the laboratory keeps the narration in sight beside a named step", async ({
+test("a wide element keeps the narration in sight beside a named step", async ({
   sharedPage: page,
 }) => {
-  const cluster = await openAsVisitor(page);
-  await goTo(cluster, 500_000);
+  const cluster = await embed(page, "window");
   await button(cluster, "Step forward").click();
   await expect(cluster.locator("p.status")).toContainText("Just now:");
   await expect(cluster.locator("raft-now .narration")).toBeVisible();

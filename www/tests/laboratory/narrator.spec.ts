@@ -280,7 +280,7 @@ test("captions replace the generated sentences until the reader changes the run"
     begin(lab, "leader-crash", 900_000);
     change();
     controller.pace.speed = 1 / 2;
-    return kinds(read(lab, undefined, 70));
+    return kinds(read(lab, "campaign", 150));
   };
   expect(sentencesAfter(() => undefined)).toMatch(/^caption( caption)+$/);
   for (const change of [

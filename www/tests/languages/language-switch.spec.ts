@@ -25,7 +25,7 @@ test("the address, the last choice and the browser choose the language, without 
     route.fulfill({ contentType: "text/javascript" }),
   );
   const [root, note] = [page.locator("html"), page.locator(".translation-note")];
-  await page.goto("./");
+  await page.goto("./#learn");
   await expect(root).toHaveAttribute("lang", "zh-Hans");
   await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
   await note.getByRole("button").press("Enter");
@@ -39,7 +39,7 @@ test("the address, the last choice and the browser choose the language, without 
   await expect(root).toHaveAttribute("lang", "en");
   expect(downloads).toEqual([]);
 
-  await page.goto("./?lang=zh-SG");
+  await page.goto("./?lang=zh-SG#learn");
   await expect(page.getByRole("link", { name: pseudoSentence(words.learn) })).toBeVisible();
   await expect(note).toBeHidden();
 
@@ -48,7 +48,7 @@ test("the address, the last choice and the browser choose the language, without 
     Object.defineProperty(navigator, "languages", { value: ["tlh", "en-US", "zh"] });
   });
   await page.setViewportSize({ width: 360, height: 640 });
-  await page.goto("./?lang=!");
+  await page.goto("./?lang=!#learn");
   await expect(root).toHaveAttribute("lang", "en");
   await page.locator("header summary").click();
   await expect(page.locator(".language")).toBeInViewport({ ratio: 1 });

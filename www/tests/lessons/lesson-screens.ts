@@ -7,7 +7,7 @@ import { call, expect, ready } from "../cluster.js";
 import { visit } from "../fixture/shared-tab.js";
 
 /** Opens an address with reduced motion and at the fastest pace, and waits for the cluster. */
-export async function openScreen(page: Page, address = ""): Promise<Locator> {
+export async function openScreen(page: Page, address = "#learn"): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await visit(page, address);
   const cluster = page.locator("raft-cluster");

@@ -64,7 +64,6 @@ export const siteLayout = css`
   @container ${WINDOW} {
     .laboratory.site {
       --_gap: 0.375rem;
-      --_time-row: 3.25rem;
       --_top-row: calc(var(--_button) + 0.25rem + var(--_line-row));
     }
     .site .top {
