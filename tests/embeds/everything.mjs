@@ -13,6 +13,7 @@ export async function useEverything(frame) {
   const laboratory = frame.getByRole("link", { name: "Laboratory" });
   if ((await laboratory.count()) > 0) {
     // The page begins with its guide.
+    await frame.getByRole("link", { name: "Start lesson 1" }).click();
     await frame.getByRole("link", { name: "Try it with five" }).click();
     await button("Skip").click();
     await laboratory.click();

@@ -32,7 +32,12 @@ const STOPPED = `${CLUSTER}.snapshot.view.now_us === 900000`;
  * boxes, so that three empty pages don't pass.
  */
 const SCREENS = [
-  { name: "first-screen", address: "./", steps: [`${CLUSTER}?.snapshot`], shows: "first-you" },
+  {
+    name: "first-screen",
+    address: "./#learn",
+    steps: [`${CLUSTER}?.snapshot`],
+    shows: "first-you",
+  },
   {
     name: "task",
     address: "./#learn.lesson-5.6",

@@ -55,7 +55,7 @@ export const siteLayout = css`
     --_lower-rows: calc(var(--_button) + var(--_time-row) + 3.5 * var(--_gap));
   }
   /* A phone on its side has no room for the larger buttons of a touch screen. */
-  @media (height < 27rem) {
+  @media (height < 27em) {
     .laboratory.site {
       --_target: 2rem;
       --_gap: 0.125rem;
