@@ -12,7 +12,7 @@ export async function useEverything(frame) {
   const button = (name) => cluster.getByRole("button", { name, exact: true });
   const laboratory = frame.getByRole("link", { name: "Laboratory" });
   if ((await laboratory.count()) > 0) {
-    // The page begins with its guide.
+    // Our own page also has the lessons.
     await frame.getByRole("link", { name: "Start lesson 1" }).click();
     await frame.getByRole("link", { name: "Try it with five" }).click();
     await button("Skip").click();
