@@ -11,6 +11,7 @@ test("the sentence, the stage, the form and Play are in sight together, and a se
   const stage = cluster.locator("raft-stage");
   for (const [width, height] of [
     [844, 390],
+    [853, 480],
     [932, 430],
     [683, 512],
     [360, 740],

@@ -73,6 +73,7 @@ test("a first visit runs the laboratory, and loads the guide and the panels on f
   expect(await loaded()).toEqual([]);
   await cluster.getByRole("button", { name: "Pause", exact: true }).click();
   await expect.poll(loaded).toEqual(["raft-help", "raft-instrument"]);
+  await page.reload();
   await page.getByRole("link", { name: "Learn", exact: true }).click();
   await expect(page.getByRole("heading", { name: "One computer holds your value" })).toBeVisible();
   await page.goBack();

@@ -77,7 +77,7 @@ test("a narration that was written for another seed says so, and can be played w
   // With another seed the steps may be false, so none is shown, here or on a phone.
   const steps = cluster.getByRole("list", { name: "The narration, step by step" });
   await expect(steps).toHaveCount(0);
-  await expect(cluster.locator("raft-now")).toHaveText(/The narration was written for seed \d+/);
+  await expect(cluster.locator("raft-now")).not.toContainText("Two clients");
   await note.getByRole("button").click();
   await expect(note).toBeHidden();
   await expect(cluster.getByLabel("Seed", { exact: true })).not.toHaveValue("1");
@@ -122,8 +122,6 @@ test("a narration is no longer told as true once somebody has changed the run", 
   const note = cluster.getByRole("note").filter({ hasText: "This run was changed" });
   await expect(now).toContainText("R5 leads");
   await call(cluster, (element) => void element.put("x", "1").catch(() => undefined));
-  await expect(now).toContainText("R5 leads");
-  await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
   await expect(note).toBeVisible();
   await expect(now).toHaveCount(0);
   await note.getByRole("button", { name: "Start again" }).click();

@@ -53,3 +53,16 @@ test("each undo takes back one click, however many actions that click made", ({ 
     expect(lab.simulation.branches().branches).toHaveLength(branches);
   }
 });
+
+test("an undo leaves a shared run's future alone, and revives no captions", ({ lab }) => {
+  lab.open(JSON.stringify({ seed: 1, story: [{ say: "All run.", at_us: 900_000 }] }), 500_000);
+  lab.apply({ crash: { replica: 3 } });
+  lab.apply({ crash: { replica: 1 } });
+  lab.controller.undo();
+  lab.goTo(900_001);
+  expect(lab.controller.state.line?.text).not.toBe("All run.");
+  lab.goTo(0);
+  lab.reload();
+  lab.controller.undo();
+  expect(lab.simulation.recording().interventions).toHaveLength(1);
+});

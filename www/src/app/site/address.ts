@@ -1,6 +1,6 @@
 /**
  * Keeps the page's address up to date, so that its fragment links to the current view. Opening
- * another scenario or link adds an entry to the browser's history; any other change replaces the
+ * another section, scenario or link adds an entry to the browser's history; any other change replaces the
  * current entry. Only Raftarium's own page does this: an element embedded in another page never
  * touches the address.
  */
@@ -98,7 +98,7 @@ export class AddressBar {
         () => sectionOf(location) === "learn" && this.#openLesson(this.#written),
       );
     } else if (isAway() && !cluster.hasAttribute("scenario")) {
-      withLessons(cluster, () => isAway() && openLesson("", cluster));
+      withLessons(cluster, () => sectionOf(location) !== "laboratory" && openLesson("", cluster));
     }
   }
 
@@ -147,7 +147,8 @@ export class AddressBar {
 
   leaving(): void {
     // Pending changes to the old world belong to the current history entry.
-    if (this.#planned && this.#mode !== "opening" && !this.#awaitsLesson) {
+    const isInSameSection = sectionOf(location) === document.body.dataset.section;
+    if (this.#planned && isInSameSection && this.#mode !== "opening" && !this.#awaitsLesson) {
       this.#write();
     }
     this.#next = this.#mode === "opening" ? "replaceState" : "pushState";
@@ -228,7 +229,10 @@ export class AddressBar {
     const { controller } = this.#cluster;
     clearTimeout(this.#planned?.timer);
     this.#planned = undefined;
-    const awaitsGuide = sectionOf(location) === "learn" && !GUIDE.value;
+    const awaitsGuide =
+      !GUIDE.value &&
+      (document.body.dataset.section === "learn" ||
+        (GUIDE.isLoading && sectionOf(location) === "learn"));
     if (isAway() || awaitsGuide || this.#mode === "faulty") {
       return;
     }
@@ -264,7 +268,9 @@ export class AddressBar {
 
   #put(fragment: string, how = this.#next): void {
     this.#written = fragment;
-    history[how](null, "", `${bareAddress()}${fragment}`);
+    // A reload must not take the welcome from a newcomer.
+    const isFirstVisit = document.body.classList.contains("first-visit");
+    history[how]({ isFirstVisit }, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }
 }

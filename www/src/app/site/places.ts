@@ -14,6 +14,7 @@
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
+import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import type { Section } from "../route.js";
 import { lessonFragment, openLesson, showSection } from "./sections.js";
@@ -33,7 +34,7 @@ export class Places {
 
   /** This also holds while another section hides the guide. */
   get #hasGuide(): boolean {
-    return this.#cluster.getAttribute("parts") === "guide";
+    return this.#cluster.getAttribute("parts") === "guide" && GUIDE.value !== undefined;
   }
 
   /** Shows a section with the current cluster. */
@@ -53,7 +54,7 @@ export class Places {
     if (this.#hasGuide) {
       this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
       // An open guide would take the run back to its start.
-      controller.guide?.close();
+      controller.guide.close();
     }
   }
 
@@ -88,7 +89,7 @@ export class Places {
     this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
     // The guide must close first, or it would take charge of the new cluster.
     await cluster.updateComplete;
-    controller.guide?.beginAt(0);
+    controller.guide.beginAt(0);
     controller.set({ coursePage: undefined, guide: undefined });
     controller.say("");
     this.open(this.#run ?? FIRST_SCENARIO);

@@ -63,7 +63,7 @@ export class RaftMoreMenu extends Part {
     const waits = tourSwitch(controller);
     const lines = html`
       ${alone && has.full ? this.#scenarios() : nothing}
-      ${has.full ? commandLine(COMMANDS.undo, controller) : nothing}
+      ${has.full && controller.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}
       ${commandLine(this.restart, controller)}
       ${alone ? speedLine(controller) : nothing} ${waits}
       ${alone ? submenu(time, timeLines(controller)) : nothing}

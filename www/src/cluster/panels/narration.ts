@@ -186,14 +186,12 @@ export class RaftNarrationPanel extends Part {
 
   get #isChanged(): boolean {
     const { state } = this.controller;
-    return readersActions(state, state.shown.frame?.view.events ?? 0).some(
-      ({ action }) => !isRoutine(action),
-    );
+    return readersActions(state, state.shown.frame?.view.events ?? 0).length > 0;
   }
 
   /**
    * Renders a note if the narration may not match this run, because the seed differs or the user has
-   * intervened, for example by crashing a replica. Client requests don't count.
+   * intervened, for example by crashing a replica.
    */
   #doubt(run: RunningWorld) {
     const { controller } = this;

@@ -1,5 +1,5 @@
 /**
- * The line below the stage, which shows the narrator's sentence. Its end invites a new reader to
+ * The line that shows the narrator's sentence. Its end invites a new reader to
  * click a replica, and later offers the question that “Why?” answers about the selection.
  */
 import { css, html, nothing } from "lit";

@@ -206,7 +206,11 @@ export class Session implements Resident {
 
   /** Replaces the world with a changed recording of it. The source stays, for “Start again”. @internal */
   replace(recording: Recording): void {
-    this.#begin(RunningWorld.open(this.#uses.store.platform, recording));
+    const { store, live } = this.#uses;
+    const run = RunningWorld.open(store.platform, recording);
+    // The reader's remaining actions must not pass for those of the run's author.
+    run.openedActions = live.run?.openedActions ?? [];
+    this.#begin(run);
   }
 
   // --- in and out of the page ---

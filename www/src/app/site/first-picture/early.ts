@@ -40,7 +40,7 @@ function showSingleFile(): void {
 
 // The first picture must not flash in other colours.
 document.documentElement.dataset.theme = storedChoice("theme") ?? "system";
-classList.toggle("first-visit", isFirstVisit(location));
+classList.toggle("first-visit", isFirstVisit(location) || history.state?.isFirstVisit === true);
 followAddress();
 classList.add("starting");
 if (!isTooOld()) {

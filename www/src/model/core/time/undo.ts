@@ -1,6 +1,7 @@
 /**
  * Takes back the last action of the shown branch. The core starts a branch only with an action, so the
- * branch without one is added to the recording, which is then replayed.
+ * branch without one is added to the recording, which is then replayed. A host would take that for a
+ * new run, so only our own site offers it.
  */
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { Intervention, Moment, Recording } from "../../../../pkg/raftarium.js";
@@ -16,7 +17,12 @@ export function undoLastAction({
   session,
 }: Uses<"status" | "pace" | "actions" | "session">): void {
   actions.withWorld((run) => {
-    const last = lastAction(run.call("recording").interventions ?? [], run.scenario.timing.tick_us);
+    const { openedActionsKept, now } = run;
+    // The actions that are still ahead in a shared run are not the reader's.
+    const done = (run.call("recording").interventions ?? []).filter(
+      ({ after_events }, at) => at >= openedActionsKept || after_events < now.events,
+    );
+    const last = lastAction(done, run.scenario.timing.tick_us);
     if (!last) {
       status.show(words.no_action);
     } else if (run.call("branches").room === 0) {

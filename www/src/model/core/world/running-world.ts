@@ -104,7 +104,7 @@ export class RunningWorld {
   /** Called when the host applies an action or sends a request through its handle. @internal */
   scripted: () => void = () => undefined;
   /** The interventions with which the world was opened. @internal */
-  readonly openedActions: Interventions;
+  openedActions: Interventions;
   /** The error with which the core failed, if it failed during a call on this world. */
   cause: unknown;
 
