@@ -169,6 +169,7 @@ test("the side panel is one key away, and “Explain” leads there", async ({ p
   await call(cluster, (element) => element.pause());
   const tab = cluster.getByRole("tab", { selected: true });
   await expect(tab).toBeVisible();
+  await replica(cluster, 1).focus();
   for (const next of [tab, replica(cluster, 1), tab]) {
     await page.keyboard.press("t");
     await expect(next).toBeFocused();

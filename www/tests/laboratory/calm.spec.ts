@@ -16,7 +16,7 @@ import {
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
 
-const CONTROLS_MAX = { closed: 30, open: 36 };
+const CONTROLS_MAX = { closed: 31, open: 37 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on

@@ -34,7 +34,10 @@ function stepInLesson({ controller, shadowRoot }: RaftCluster, isForward: boolea
   if (!guide || guide.exercise || guide.place?.chapter === EXAM) {
     return false;
   }
-  if (!press(inside("raft-guide"), button) && isForward) {
+  const text = inside("raft-guide")?.host;
+  if (!isForward && text && text.scrollTop > 0) {
+    text.scrollTop -= text.clientHeight / 2;
+  } else if (!press(inside("raft-guide"), button) && isForward) {
     // A clicker can neither answer a question nor solve a task, so it skips them.
     controller.guide.next();
   }

@@ -57,10 +57,22 @@ export function listenEverywhere(cluster: RaftCluster): void {
 function isFromClicker(event: KeyboardEvent, isFocusByMouse: boolean): boolean {
   return (
     /^Page(Up|Down)$/.test(event.key) &&
+    !isOnLongText(event) &&
     !hasModifier(event) &&
     !hidesCluster(document.body.dataset.section) &&
     !isWithin(event, `dialog, [popover], ${PAGED.always}`) &&
     (isFocusByMouse || !isWithin(event, PAGED.byKeyboard))
+  );
+}
+
+/** True if the focus is on a text that is a tab stop because it must be scrolled. */
+function isOnLongText(event: Event): boolean {
+  const [on] = event.composedPath();
+  return (
+    on instanceof HTMLElement &&
+    on.tabIndex === 0 &&
+    on.scrollHeight > on.clientHeight &&
+    getComputedStyle(on).overflowY === "auto"
   );
 }
 

@@ -70,7 +70,7 @@ function drawFlash(brush: Brush, { scene, layout, grid }: Drawing, flash: Flash)
         : words.deleted;
     const [x, y, width] = [
       cell.x + cell.w / 2,
-      cell.y - 3,
+      cell.y - 5,
       brush.font("center", 700).width(text) + 8,
     ];
     brush

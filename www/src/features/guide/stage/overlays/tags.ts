@@ -185,7 +185,7 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
     }
     const top = isAfter
       ? y + (h - height) / 2
-      : y - height + (h >= STACKED_HEIGHT || w < 2 * h ? 3 : 9);
+      : y - height + (above > 0 || w < 2 * h ? 3 : 9);
     const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush
       .box(left, top, brush.width(text) + 5, height, 4)
