@@ -5,7 +5,7 @@ import { firstPicture } from "./packaging/first-picture.mjs";
 import { languages } from "./packaging/languages/plugin.mjs";
 import { laterJudge } from "./packaging/later-judge.mjs";
 import { lightFiles } from "./packaging/light.mjs";
-import { wasmGiven } from "./packaging/plugins.mjs";
+import { minifiedStyles, wasmGiven } from "./packaging/plugins.mjs";
 import { restOfSite } from "./packaging/serve/plugin.mjs";
 import { splitCore } from "./packaging/split/plugin.mjs";
 import { words } from "./packaging/words.mjs";
@@ -32,6 +32,7 @@ function preload(module: string): Plugin {
 export default defineConfig(({ mode }) => ({
   plugins: [
     words(),
+    minifiedStyles(),
     languages("site"),
     firstPicture(),
     examplePage(mode !== "one-core"),

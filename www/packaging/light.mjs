@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { build, normalizePath } from "vite";
 import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
-import { wasmGiven, workersInside } from "./plugins.mjs";
+import { minifiedStyles, wasmGiven, workersInside } from "./plugins.mjs";
 import { OLDEST_PARSER } from "./script.mjs";
 import { LIGHT_SCRIPTS, PARTS, splitCore } from "./split/plugin.mjs";
 import { words } from "./words.mjs";
@@ -29,7 +29,14 @@ export async function putLight(folder, isSplit = true) {
     base: "./",
     configFile: false,
     logLevel: "warn",
-    plugins: [words(), languages("light"), workersInside(), isSplit && splitCore(), stableEntry()],
+    plugins: [
+      words(),
+      minifiedStyles(),
+      languages("light"),
+      workersInside(),
+      isSplit && splitCore(),
+      stableEntry(),
+    ],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
     build: {

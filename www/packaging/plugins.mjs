@@ -76,6 +76,26 @@ function withoutFiles(/** @type {string} */ code) {
 }
 
 /**
+ * Returns a plugin that removes the comments and the indentation from Lit's style sheets. Vite's minifier
+ * treats them as text, and a CSS minifier cannot parse their placeholders.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function minifiedStyles() {
+  const minify = (/** @type {string} */ sheet) =>
+    sheet.replaceAll(/\/\*.*?\*\//gs, "").replaceAll(/\n\s+/g, "\n");
+  return {
+    name: "raftarium-minified-styles",
+    apply: "build",
+    enforce: "pre",
+    transform: {
+      filter: { id: /\.ts$/, code: " css`" },
+      handler: (code) => code.replaceAll(/ css`[^`]*`/g, minify),
+    },
+  };
+}
+
+/**
  * Returns a plugin that merges the page, its styles and its script into one file.
  *
  * @returns {import("vite").Plugin}

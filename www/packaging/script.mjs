@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
-import { wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
+import { minifiedStyles, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -29,6 +29,7 @@ export async function script(entry, file, format, plugins, into) {
     logLevel: "warn",
     plugins: [
       words(),
+      minifiedStyles(),
       languages("single"),
       workersInside(),
       plugins,
