@@ -183,9 +183,7 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
       // A table under a ring has no room between its rows either, and the command matters more.
       continue;
     }
-    const top = isAfter
-      ? y + (h - height) / 2
-      : y - height + (above > 0 || w < 2 * h ? 3 : 9);
+    const top = isAfter ? y + (h - height) / 2 : y - height + (above > 0 || w < 2 * h ? 3 : 9);
     const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush
       .box(left, top, brush.width(text) + 5, height, 4)
