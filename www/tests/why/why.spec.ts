@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import { strandedNote } from "../../src/cluster/controls/flaw.js";
 import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage } from "../cluster.js";
@@ -257,7 +257,7 @@ test("a follower that has less than it acknowledged is explained until a new ter
 }) => {
   const file =
     "../../../tests/worlds/why/reports/etcd-10166-follower-loses-acknowledged-entries.json";
-  const note = () => textIn(lab.render(RaftNow, { full: true }));
+  const note = () => textIn(strandedNote(lab.controller));
   lab.controller.showPanel();
   lab.open(readFileSync(new URL(file, import.meta.url), "utf8"), 900_000);
   expect(lab.simulation.scenario().title).toContain("etcd#10166");
