@@ -120,6 +120,7 @@ test("the logs are pulled, wheeled and moved by keys, stay there, and follow aga
 
   await page.mouse.wheel(-400, 0);
   await expect.poll(() => pin(cluster)).toBeLessThan(pulled ?? 0);
+  await call(cluster, (element) => element.focusStage());
   // Each key press scrolls from the position in the last frame.
   for (let first = await pin(cluster); first !== 1; first = await pin(cluster)) {
     await nextFrames(page, 1);
@@ -165,6 +166,7 @@ test("entries are made narrower and wider, and no text is too small", async ({ p
   await goTo(cluster, 4_000_000);
   const columns = () => call(cluster, (element) => element.controller.logs.inSight.columns);
   const before = await columns();
+  await call(cluster, (element) => element.focusStage());
   for (let presses = 0; presses < 4; presses += 1) {
     await page.keyboard.press("(");
   }

@@ -59,7 +59,7 @@ test("a dropped scenario file runs", async ({ page }) => {
   await expect.poll(async () => (await view(cluster)).replicas.length).toBe(3);
   await speedUp(cluster);
   await showTab(cluster, "Events");
-  await expect(cluster.getByText(/^R\d crashes\.$/)).toBeVisible();
+  await expect(cluster.locator("raft-event-list").getByText(/^R\d crashes\.$/)).toBeVisible();
 });
 
 test("a picked file that is no scenario says what is wrong and where", async ({ page }) => {
