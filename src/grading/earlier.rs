@@ -130,9 +130,9 @@ impl<'a> MatchedRows<'a> {
             .any(|(row, _)| is_value(self.cell(row, column)))
     }
 
-    /// Returns a remaining student's old value in this column, if the new table leaves the whole column empty.
+    /// Returns a remaining student's old value in this column, if the new table has no value in it.
     pub(super) fn only_in_old(&self, column: usize) -> Option<&'a str> {
-        if (0..self.new.cells.len()).any(|student| !self.new.cell(student, column).is_empty()) {
+        if (0..self.new.cells.len()).any(|student| is_value(self.new.cell(student, column))) {
             return None;
         }
         let remaining = self.rows.iter().filter(|(_, student)| student.is_some());
@@ -142,19 +142,33 @@ impl<'a> MatchedRows<'a> {
     }
 
     /// Collects the marks in the column `points`, and the values that disappear from the columns `copied`.
-    pub(super) fn earlier(&self, points: Option<usize>, copied: &[usize]) -> Earlier {
+    /// A mark that `may_keep` rejects is only reported.
+    pub(super) fn earlier(
+        &self,
+        points: Option<usize>,
+        copied: &[usize],
+        may_keep: impl Fn(&Row, &str) -> bool,
+    ) -> Earlier {
         let mut earlier = Earlier::default();
         for &(row, student) in &self.rows {
             let mark = points.map_or("", |column| self.cell(row, column));
             let mut removed = Vec::new();
             if let Some(student) = student {
-                earlier.marks.insert(student, mark.into());
+                if may_keep(row, mark) {
+                    earlier.marks.insert(student, mark.into());
+                } else {
+                    removed.push(mark);
+                }
                 let emptied = copied
                     .iter()
-                    .filter(|column| self.new.cell(student, **column).is_empty());
+                    .filter(|column| !is_value(self.new.cell(student, **column)));
                 removed.extend(emptied.map(|column| self.cell(row, *column)));
             } else {
-                removed.push(mark);
+                removed.push(if is_value(mark) {
+                    mark
+                } else {
+                    "unmatched row"
+                });
             }
             let mut name = self.key(row, &self.new.name);
             if name.is_empty() {

@@ -15,11 +15,16 @@ pub(super) struct Marks<'a> {
 
 impl Marks<'_> {
     /// Withholds the points of a student whom a table marks as excused, so that the mark stays.
-    pub(super) fn keep_excused(&self, student: &mut GradedStudent) {
+    /// Also flags any other mark that is kept from the earlier output, which may belong to another homework.
+    pub(super) fn keep_standing(&self, student: &mut GradedStudent) {
         let old = self.standing_mark(student);
         if is_excused(old) {
             student.review(format!("excused: “{old}” stays unless you enter points"));
             student.points = None;
+        } else if student.points.is_none() && old != self.input_mark(student) {
+            student.review(
+                "keeps the mark in the earlier output; check that it is for this exercise".into(),
+            );
         }
     }
 
@@ -34,10 +39,7 @@ impl Marks<'_> {
 
     /// Lists each mark that is replaced, and each that is taken from the earlier output.
     pub(super) fn warnings(&self, heading: &str, students: &[GradedStudent]) -> Vec<String> {
-        // The scores in a quiz report are Canvas's own, and no marks of the teacher.
-        let is_quiz = self
-            .main
-            .is_some_and(|main| main.columns.kind == TableKind::CanvasQuiz);
+        let is_quiz = self.is_quiz();
         let mut replaced = Vec::new();
         let mut kept = Vec::new();
         for student in students {
@@ -67,11 +69,17 @@ impl Marks<'_> {
     fn standing_mark<'a>(&'a self, student: &'a GradedStudent) -> &'a str {
         let input = self.input_mark(student);
         let earlier = &student.earlier_mark;
-        if is_excused(earlier) || is_value(earlier) && !is_value(input) {
+        if is_excused(earlier) && self.is_quiz() || is_value(earlier) && !is_value(input) {
             earlier
         } else {
             input
         }
+    }
+
+    /// The scores in a quiz report are Canvas's own, and no marks of the teacher.
+    fn is_quiz(&self) -> bool {
+        self.main
+            .is_some_and(|main| main.columns.kind == TableKind::CanvasQuiz)
     }
 
     fn input_mark(&self, student: &GradedStudent) -> &str {
@@ -87,7 +95,7 @@ pub(super) fn values_warning(statement: &str, values: &[String]) -> Option<Strin
     (!values.is_empty()).then(|| format!("{statement}: {} ({}).", values.len(), values.join("; ")))
 }
 
-fn is_excused(mark: &str) -> bool {
+pub(super) fn is_excused(mark: &str) -> bool {
     ["ex", "excused"].contains(&&*mark.to_lowercase())
 }
 

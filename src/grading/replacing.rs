@@ -10,6 +10,7 @@ use std::ops::Range;
 use super::class::Source;
 use super::earlier::{Earlier, MatchedRows};
 use super::files::{normalised, plain_text};
+use super::marks::is_excused;
 use super::sheet::summary;
 use super::table::{Row, Table};
 use super::{Grading, codes, lines};
@@ -31,7 +32,7 @@ pub enum ResultsFormat {
 /// The effect of writing the results over a file.
 enum Effect {
     /// Only earlier results change, and the rows that they had copied from an input.
-    RenewsResults(Earlier),
+    RenewsResults,
     /// The file is a table without results, and keeps all its cells.
     OnlyAdds,
     /// The file is a table, and would lose this cell.
@@ -55,8 +56,8 @@ impl Grading {
     }
 
     /// Checks that the results may replace a file with these bytes, which the command reads under the paths `read_as`.
-    /// Call this after [`prepare`](Self::prepare). It may replay the codes. If the file is an earlier output that may be
-    /// replaced, [`finish`](Self::finish) then keeps or reports its marks.
+    /// Call this after [`prepare`](Self::prepare). It may replay the codes. If the file is an earlier output,
+    /// [`finish`](Self::finish) then keeps or reports its marks. It does so after a refusal too, which `--force` overrules.
     ///
     /// # Errors
     /// Returns the reason why the file must stay.
@@ -80,29 +81,29 @@ impl Grading {
             Table::read(&lines::split(&text))
         };
 
-        let has_other_codes = !held.is_empty() && held.is_disjoint(&self.codes_outside(&paths));
+        let submitted = self.codes_outside(&paths);
+        let has_other_codes = !held.is_empty() && held.is_disjoint(&submitted);
         let effect = if is_text_or_json_results(&text, !held.is_empty()) {
-            Effect::RenewsResults(Earlier::default())
+            Effect::RenewsResults
         } else {
             self.effect_on(
                 &text,
                 old.as_ref(),
                 !paths.is_empty(),
+                &submitted,
                 has_other_codes,
                 format,
             )?
         };
+        // A list that is graded in place supplies its marks as an input.
+        if extends_list {
+            self.earlier = Earlier::default();
+        }
         // A folder or a pattern may include the last results. They must not be the only source of their codes.
         let is_only_source = !paths.is_empty() && has_other_codes;
         let is_protected = !extends_list && (!held.is_empty() || !paths.is_empty());
         let reason = match effect {
-            Effect::RenewsResults(earlier) if !is_only_source => {
-                // A list that is graded in place supplies its marks as an input.
-                if !extends_list {
-                    self.earlier = earlier;
-                }
-                return Ok(());
-            }
+            Effect::RenewsResults if !is_only_source => return Ok(()),
             Effect::OnlyAdds if !is_protected => return Ok(()),
             Effect::Loses(cell) if !is_protected || paths.is_empty() && !has_other_codes => {
                 return Err(format!(
@@ -117,13 +118,14 @@ impl Grading {
         Err(format!("the output would replace {reason}"))
     }
 
-    /// Compares a file's text, and the table in it, with the results. `has_other_codes` is true if the file has codes,
-    /// and no other input has any of them.
+    /// Compares a file's text, and the table in it, with the results, and stores its marks. `submitted` has the codes of
+    /// the other inputs. `has_other_codes` is true if the file has codes, but none of those.
     fn effect_on(
         &mut self,
         text: &str,
         old: Option<&Table>,
         is_input: bool,
+        submitted: &BTreeSet<String>,
         has_other_codes: bool,
         format: ResultsFormat,
     ) -> Result<Effect, String> {
@@ -142,7 +144,7 @@ impl Grading {
         };
         let written = plain_text(written.as_bytes()).unwrap_or(written);
         if written == text {
-            return Ok(Effect::RenewsResults(Earlier::default()));
+            return Ok(Effect::RenewsResults);
         }
         let Some(old) = old else {
             return Ok(Effect::ReplacesAll);
@@ -185,9 +187,21 @@ impl Grading {
             });
         }
         let points = (format == ResultsFormat::Gradebook).then_some(computed.start);
+        if has_results {
+            let is_same_work = !has_other_codes && (lost.is_none() || matched.is_same_class());
+            // The points beside a code that is gone were given for that code.
+            let is_current = |cell: &String| {
+                intact_codes(cell)
+                    .iter()
+                    .all(|code| submitted.contains(code))
+            };
+            self.earlier = matched.earlier(points, &copied, |row, mark| {
+                is_same_work && (is_excused(mark) || row.cells.iter().all(is_current))
+            });
+        }
         Ok(match lost {
             Some(cell) => Effect::Loses(cell.into()),
-            None if has_results => Effect::RenewsResults(matched.earlier(points, &copied)),
+            None if has_results => Effect::RenewsResults,
             None => Effect::OnlyAdds,
         })
     }

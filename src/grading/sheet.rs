@@ -94,7 +94,7 @@ impl Sheet {
         }
         for (result, student) in students.iter_mut().zip(&class.matched.students) {
             result.note_doubts(student, &class.matched.students, target.total);
-            target.marks(&class).keep_excused(result);
+            target.marks(&class).keep_standing(result);
             result.enter(&student.entered, target.total);
         }
         let questions = class.matched.questions.iter();
@@ -333,11 +333,12 @@ impl Sheet {
             );
         }
         let mut warnings = self.report.warnings.clone();
+        let marks = self.target.marks(&self.class);
         let empty = self
             .report
             .students
             .iter()
-            .filter(|student| student.points.is_none())
+            .filter(|student| marks.new_mark(student, '.').is_none())
             .count();
         if empty > 0 {
             warnings.push(format!(
