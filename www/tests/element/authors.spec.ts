@@ -106,6 +106,19 @@ test("captions outlive the dialog, and each appears at its moment", async ({ pag
   await expect.poll(async () => (await view(figure)).now_us).toBeGreaterThan(69_000_000);
 });
 
+test("another seed starts with new captions", async ({ page }) => {
+  const { cluster, dialog } = await actAndEmbed(page);
+  const first = dialog.getByLabel(/^Caption/).first();
+  await dialog.getByLabel("With my own captions").check();
+  const suggested = await first.inputValue();
+  await first.fill(ODD);
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await cluster.evaluate((element) => element.setAttribute("seed", "77"));
+  await use(cluster, "Embed");
+  await dialog.getByLabel("With my own captions").check();
+  await expect(first).toHaveValue(suggested);
+});
+
 test("any caption survives Markdown, templates and a frame's address", async ({ page }) => {
   const text = `${ODD}\n\n# '></raft-cluster>\u2028\`\`\``;
   const lesson = { title: text, steps: [{ say: text }] };

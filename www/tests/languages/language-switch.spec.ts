@@ -183,3 +183,10 @@ test("a frame's host sets and reads its language", async ({ page, baseURL }) => 
   expect(await ask({ read: "lang" })).toBe("zh-Hans");
   await expect(cluster).toContainText("⟦");
 });
+
+test("a frame warns of an unknown language", async ({ page }) => {
+  const messages: string[] = [];
+  page.on("console", (message) => messages.push(message.text()));
+  await page.goto("player.html?lang=xx&logs=a:1");
+  await expect.poll(() => messages.join()).toContain('lang="xx" is not valid. Allowed: en, ');
+});

@@ -159,6 +159,9 @@ if (origin !== null && shown === cluster && window.parent !== window) {
 function setLanguage(tag: string): void {
   const code = matching(tag, CODES);
   root.lang = code ?? "en";
+  if (tag && !code && !matching(tag, ["en"])) {
+    console.warn(`lang="${tag}" is not valid. Allowed: ${["en", ...CODES].join(", ")}.`);
+  }
   if (code && !FILES[code]) {
     void runLanguageFile(code);
   }

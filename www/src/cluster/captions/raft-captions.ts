@@ -25,8 +25,8 @@ interface Draft {
   readonly removed: Map<string, boolean>;
 }
 
-/** A draft outlives its dialog, which a change of the element's width replaces. */
-const drafts = new WeakMap<Controller, Draft>();
+/** A draft outlives its dialog, which a change of the element's width replaces. Each scenario and seed has its own. */
+const drafts = new WeakMap<Controller, Map<string, Draft>>();
 
 class RaftCaptions extends Part {
   static override properties = { run: { attribute: false } };
@@ -98,8 +98,11 @@ class RaftCaptions extends Part {
   }
 
   get #draft(): Draft {
-    const draft = drafts.get(this.controller) ?? { texts: new Map(), removed: new Map() };
-    drafts.set(this.controller, draft);
+    const { run } = this.controller;
+    const key = JSON.stringify([run?.scenario, run?.seed]);
+    const byRun = drafts.get(this.controller) ?? new Map<string, Draft>();
+    const draft = byRun.get(key) ?? { texts: new Map(), removed: new Map() };
+    drafts.set(this.controller, byRun.set(key, draft));
     return draft;
   }
 
