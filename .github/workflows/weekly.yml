@@ -17,6 +17,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up
       - run: sudo apt-get install --yes texlive-latex-recommended texlive-pictures lmodern poppler-utils
+      - run: cargo xtask build --only script
       - run: cargo xtask test wide
   # Looks for known vulnerabilities in the dependencies of the program and the page. The site generators in
   # tests/embeds are left out: they read only our own files, and reach no user.
@@ -34,11 +35,11 @@ jobs:
       - run: cargo install --locked cargo-audit
       # Only tests/differential uses protobuf 2, through the crate `raft`, and parses only its own messages.
       - run: cargo audit --ignore RUSTSEC-2024-0437
-      # npm has no option to ignore a package. extract-zip has no fixed release, and unpacks only the browser that the
+      # npm has no option to ignore an advisory. extract-zip has no fixed release, and unpacks only the browser that the
       # tests then run anyway. The releases of Puppeteer that do without it no longer support Node.js 20.
-      - name: Run npm audit, and ignore extract-zip
+      - name: Run npm audit, and ignore two advisories of extract-zip
         run: |
           npm audit --json > audit.json || cat audit.json
-          jq --exit-status '[.vulnerabilities[].via[] | objects | select(.name != "extract-zip")] == []' audit.json
+          jq --exit-status '[.vulnerabilities[].via[] | objects | select(.url | test("GHSA-(jmr9-qjv8-65gv|7pqw-9j4j-h8q3)") | not)] == []' audit.json
         if: ${{ !cancelled() }}
         working-directory: www

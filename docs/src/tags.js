@@ -1,2 +1,2 @@
-// Loads the site's tags for the manual. A server may give `.mjs` the wrong type.
+// Loads the site's tags for the manual. The full script stands in if the light one fails to load.
 await import("../raftarium-light.js").catch(() => import("../raftarium.js"));

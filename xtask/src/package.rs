@@ -24,7 +24,7 @@ const FILES: &[&str] = &[
     LIGHT,
 ];
 
-/// The archive of `raftarium.mjs`, `player.html` and their parts.
+/// The archive of `raftarium-light.js`, `player.html` and their parts.
 const LIGHT: &str = "raftarium-light.zip";
 
 /// The npm archive, under the name that `npm pack` gives it.
