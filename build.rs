@@ -17,6 +17,7 @@ const SUBJECTS: &[&str] = &[
 ];
 
 fn main() {
+    println!("cargo::rustc-check-cfg=cfg(rust_analyzer)");
     let sources = generate::package().join("src");
     for (folder, name) in [
         ("course/shipped", "test_files.rs"),

@@ -70,7 +70,9 @@ pub mod story;
 #[doc(hidden)]
 pub mod svg;
 pub mod text;
-#[cfg(all(target_family = "wasm", not(feature = "light-modules")))]
+// rust-analyzer turns on the features of all packages at once.
+#[cfg(target_family = "wasm")]
+#[cfg(any(rust_analyzer, not(feature = "light-modules")))]
 pub mod wasm;
 
 /// # How soon each flaw is found, and its shortest demonstration
