@@ -32,10 +32,7 @@ export async function call<T>(
   return (cluster as JSHandle<RaftCluster>).evaluate(body);
 }
 
-/**
- * Opens the laboratory, and waits until the world runs. Any address except the bare one leads to
- * the laboratory.
- */
+/** Opens the laboratory, and waits until the world runs. */
 export async function openAsVisitor(page: Page, query = "#laboratory"): Promise<Locator> {
   await visit(page, query);
   const cluster = page.locator("raft-cluster");
@@ -46,7 +43,11 @@ export async function openAsVisitor(page: Page, query = "#laboratory"): Promise<
 /** Opens the laboratory with its side panel, in which most tests read their results. */
 export async function openPage(page: Page, query?: string): Promise<Locator> {
   const cluster = await openAsVisitor(page, query);
-  await call(cluster, ({ controller }) => controller.showPanel("docked"));
+  await call(cluster, async ({ controller }) => {
+    controller.showPanel("docked");
+    // The site fetches the guide after its first frame, and some tests call it directly.
+    await customElements.whenDefined("raft-guide");
+  });
   return cluster;
 }
 

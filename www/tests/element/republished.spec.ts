@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { call, expect, test } from "../cluster.js";
+import { call, expect, ready, test } from "../cluster.js";
 
 // Playwright's routes would turn the cache off, so these tests have a server of their own.
 test.use({ baseURL: "http://127.0.0.1", freshContext: true });
@@ -72,7 +72,8 @@ test("the site offers a reload too, and keeps the reader's colours and pace", as
 }, info) => {
   const site = await publish(info.project.use.baseURL ?? "");
   try {
-    await page.goto(site.address);
+    await page.goto(`${site.address}#learn`);
+    await ready(page.locator("raft-cluster"));
     await page.locator("header summary").click();
     await page.locator("header").getByText("Dark").click();
     await page.locator("header").getByText("Faster").click();
@@ -80,6 +81,7 @@ test("the site offers a reload too, and keeps the reader's colours and pace", as
     await page.getByRole("link", { name: "Laboratory", exact: true }).click();
     await page.getByRole("button", { name: "Reload for the new version" }).click();
     await expect(page.getByRole("form")).toBeVisible();
+    await page.waitForFunction(() => customElements.get("raft-guide") !== undefined);
     const choices = await call(page.locator("raft-cluster"), (it) => [
       it.theme,
       it.controller.guide.haste,

@@ -54,6 +54,8 @@ test("three puts without a majority make three entries, and waiting requests are
   ]);
   await form.getByRole("button", { name: "Get x" }).click();
   await put.click();
+  // While the narrator explains, it counts the copies itself.
+  await cluster.getByRole("button", { name: "Skip" }).click();
   const output = form.locator("output");
   await expect(output).toHaveText(
     "Saving x = 1 … No majority can answer. R2 has 1 of 3 needed copies. 2 more wait: you send one request at a time.",

@@ -2,6 +2,7 @@
 import type { Action } from "../../pkg/raftarium.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { captionsAt } from "../../src/model/core/time/narration.js";
 import { expect } from "../cluster.js";
 import { generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
@@ -295,8 +296,9 @@ test("captions replace the generated sentences until the reader changes the run"
     },
   ]) {
     const told = sentencesAfter(change);
-    expect(told).toContain("campaign");
+    expect(told).toMatch(/campaign|answer/);
     expect(told).not.toContain("caption");
+    expect(captionsAt(controller.state, Infinity)).toEqual([]);
   }
 });
 

@@ -18,7 +18,7 @@ const STEERED =
   "input, [role=menuitem], [role=tab], [role=treeitem], [role=tabpanel], [role=slider], [role=listbox]";
 /** Selects the fields that handle Page Up and Page Down themselves, and the parts that do if the keyboard has focused them. */
 const PAGED = {
-  always: "select, textarea, [contenteditable]",
+  always: "select, textarea, [contenteditable], raft-plots",
   byKeyboard: "[type=range], [role=slider], raft-side-panel, raft-spacetime, raft-instrument",
 };
 
@@ -107,7 +107,7 @@ function runShortcut(cluster: RaftCluster, event: KeyboardEvent, isFocusByMouse:
   }
   const isOurs =
     key === " "
-      ? isFocusByMouse || !on.matches(PRESSED)
+      ? (isFocusByMouse && !on.matches("[type=checkbox], [role=switch]")) || !on.matches(PRESSED)
       : key === "Escape" || isWithin(event, "raft-cluster");
   if (!isOurs) {
     return;

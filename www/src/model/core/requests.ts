@@ -52,20 +52,21 @@ export class Requests {
    * Sends a request to the cluster as client 1. A read uses the mode `reads`, or by default the
    * protocol's mode. Rejects with an error that can be shown to the user.
    */
-  ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
-    // Only scripts and lessons ask directly. The reader's requests come through `submit`.
-    this.#uses.tour.acted("host");
-    return this.#ask(operation, reads, by);
-  }
-
-  #ask(operation: Operation, reads: ReadMode | undefined, by: By): Promise<Answer> {
-    const { guide, status, session, actions } = this.#uses;
+  ask(
+    operation: Operation,
+    reads?: ReadMode,
+    by: By = "person",
+    isFromForm = false,
+  ): Promise<Answer> {
+    const { guide, status, session, actions, tour } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
     const answer = session.isComing
       ? session.whenThere(() => this.#request(what, how))
       : this.#request(what, how);
+    // Scripts and lessons also ask in the user's name, and keep their timing.
+    tour.acted(isFromForm ? "person" : "host");
     if (by === "person") {
       // As with an action, the outcome of the previous command is now stale.
       status.clear();
@@ -83,7 +84,7 @@ export class Requests {
 
   /** Sends the request of the user's form. Resolves when the form has nothing more to wait for, and rejects like `ask`. */
   async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
-    const { actions, tour } = this.#uses;
+    const { actions } = this.#uses;
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
       return undefined;
     }
@@ -92,9 +93,7 @@ export class Requests {
     } else if (!this.misledTo) {
       this.aimAtLeader();
     }
-    const answer = this.#ask(operation, reads, "person");
-    tour.acted("person");
-    return answer;
+    return this.ask(operation, reads, "person", true);
   }
 
   /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
