@@ -356,3 +356,12 @@ test("at full speed, the live region speaks seldom, and only of answers, faults 
     expect(text).toMatch(/^(R\d (is elected|answers that)[^R]*){1,3}$/);
   }
 });
+
+test("four of a large cluster's crashes stand for a series of them", ({ lab }) => {
+  lab.open("big-cluster", 900_000);
+  lab.controller.pace.speed = 0.9;
+  lab.apply({ set_workload: { workload: { clients: 0 } } });
+  lab.playUntil(() => lab.simulation.nowUs > 1_200_000);
+  expect(lab.view.replicas.filter(({ status }) => status === "crashed").length).toBeGreaterThan(8);
+  expect(lab.controller.state.told?.filter(({ fact }) => fact.kind === "fault")).toHaveLength(4);
+});

@@ -90,7 +90,7 @@ test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
     },
     { times: 1 },
   );
-  const cluster = await openScreen(page, "?lang=zh-Hans");
+  const cluster = await openScreen(page, "?lang=zh-Hans#learn");
   await hurry(cluster);
   const visit = async (address: string, part: string) => {
     await page.evaluate((address) => location.assign(`#learn.${address}`), address);

@@ -87,6 +87,9 @@ export const siteLayout = css`
       --_aside-size: 0.75rem;
       --_reserved-lines: 3;
     }
+    .site raft-situation[long] + raft-now:not([tells]) {
+      display: none;
+    }
     .laboratory.site raft-stage {
       --_other-rows: calc(13.25rem + var(--welcome-height, 0px));
     }

@@ -15,6 +15,9 @@ import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
 import { abandonedText } from "./abandoned.js";
 import { catchUpText } from "./catch-up.js";
 
+/** On a phone, a longer headline leaves no room for an invitation beside it. */
+const SHORT_LENGTH = 50;
+
 export class RaftSituation extends Part {
   static override readonly draws = ["frame", "line"] as const;
 
@@ -42,6 +45,11 @@ export class RaftSituation extends Part {
       }
     `,
   ];
+
+  override updated(): void {
+    const text = this.renderRoot.querySelector("p")?.textContent ?? "";
+    this.toggleAttribute("long", text.length > SHORT_LENGTH);
+  }
 
   override render() {
     const view = this.controller.state.frame?.view;

@@ -7,8 +7,10 @@ import {
   awaitsFirstElection,
   type Carrier,
   type Change,
+  examplesIn,
   type Fact,
   isViable,
+  Mentions,
   type Outlook,
   type Reporter,
   timeoutsUs,
@@ -77,6 +79,7 @@ export class FaultReporter implements Reporter {
   readonly #repairs = new Repairs();
   #elections: Elections | undefined;
   #settledUs = 0;
+  #series = new Mentions();
   /** The last time at which a replica that could win was a candidate. */
   #campaignUs = 0;
   /** The faults of the latest moment that had any, and the cluster before the first of them. */
@@ -98,7 +101,7 @@ export class FaultReporter implements Reporter {
     const { world, before, view, notices, flight } = change;
     const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
     const actions = notices.flatMap((notice) => actionIn(notice) ?? []).filter(hasConsequences);
-    const facts = this.#faults(actions, change);
+    const facts = this.#faults(actions, change, timeoutUs);
     if (!this.#elections && view.events === before.events) {
       // After a seek, the reports may begin in the middle of a repair.
       const recent = world.recent(Math.max(0, view.now_us - timeoutUs));
@@ -142,19 +145,24 @@ export class FaultReporter implements Reporter {
   }
 
   /** A link plays the faults of one moment together, so they share a sentence when they are made one by one too. */
-  #faults(done: readonly Action[], change: Change): Fact[] {
+  #faults(done: readonly Action[], change: Change, timeoutUs: number): Fact[] {
     const added = done.filter((action) => FAULTS.includes(tagOf(action)));
     if (added.length === 0) {
       return [];
     }
     const atUs = change.view.now_us;
+    if (atUs > (this.#latest?.atUs ?? 0) + timeoutUs) {
+      this.#series = new Mentions();
+    }
     const earlier = this.#latest?.atUs === atUs ? this.#latest : undefined;
     const actions = [...(earlier?.actions ?? []), ...added];
     const whole = { ...change, before: earlier?.before ?? change.before };
     this.#latest = { atUs, actions, before: whole.before };
     const outlook = outlookOf(whole, this.#repairs.noteReturns(whole, actions));
     this.#owesReason = !REASONS.includes(outlook.kind);
-    return [{ kind: "fault", actions, outlook }];
+    // In a large cluster, a few faults stand for a quick series of similar ones.
+    const isNews = earlier || this.#series.admits([outlook.kind], examplesIn(change.view));
+    return isNews ? [{ kind: "fault", actions, outlook }] : [];
   }
 }
 
