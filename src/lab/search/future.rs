@@ -153,9 +153,9 @@ impl<'a> Future<'a> {
         self.moves.push(Move::Wait { us, until });
         let until_us = self.end_us().min(self.world.now_us() + us);
         while self.world.step_until(until_us) {
-            let came = self.hear(until);
-            if came || self.is_over() {
-                return came;
+            let has_occurred = self.hear(until);
+            if has_occurred || self.is_over() {
+                return has_occurred;
             }
         }
         self.world.advance(until_us);
@@ -179,10 +179,10 @@ impl<'a> Future<'a> {
     }
 
     fn hear(&mut self, awaited: Option<StoryEvent>) -> bool {
-        let mut came = false;
+        let mut has_occurred = false;
         for notice in self.world.take_notices() {
             if let Some(event) = narration_event(&notice.what) {
-                came |= awaited == Some(event);
+                has_occurred |= awaited == Some(event);
                 if !self.seen.contains(&event) {
                     self.seen.push(event);
                 }
@@ -205,7 +205,7 @@ impl<'a> Future<'a> {
                 });
             }
         }
-        came
+        has_occurred
     }
 
     /// True if a cluster that has been stuck since `since_us` counts as a liveness failure. Raft promises

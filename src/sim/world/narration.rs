@@ -12,14 +12,14 @@ use crate::view::{Endpoint, StoryMoment};
 #[derive(Clone, Debug)]
 pub(crate) struct NarrationProgress {
     steps: Arc<[StoryStep]>,
-    came: Vec<StoryMoment>,
+    reached: Vec<StoryMoment>,
 }
 
 impl NarrationProgress {
     pub(super) fn new(narration: &Story) -> Self {
         Self {
             steps: narration.steps().into(),
-            came: Vec::new(),
+            reached: Vec::new(),
         }
     }
 
@@ -30,17 +30,17 @@ impl NarrationProgress {
 
     /// Advances the narration if the notice is the event that the next step waits for.
     pub(super) fn on_notice(&mut self, notice: &Notice) {
-        if self.came.len() == self.steps.len() {
+        if self.reached.len() == self.steps.len() {
             return;
         }
         self.on_event(notice.event, notice.at_us);
-        if let Some(next) = self.steps.get(self.came.len())
+        if let Some(next) = self.steps.get(self.reached.len())
             && next.on.is_some()
             && next.on == narration_event(&notice.what)
             && next.replica.is_none_or(|id| is_about(&notice.what, id))
             && next.at_us.is_none_or(|at_us| at_us <= notice.at_us)
         {
-            self.came.push(StoryMoment {
+            self.reached.push(StoryMoment {
                 events: notice.event,
                 at_us: notice.at_us,
             });
@@ -50,13 +50,13 @@ impl NarrationProgress {
 
     /// Advances past the steps that wait for no event and whose time has come.
     fn pass_time(&mut self, events: u64, now_us: u64) {
-        while let Some(next) = self.steps.get(self.came.len())
+        while let Some(next) = self.steps.get(self.reached.len())
             && next.on.is_none()
             && next.at_us.is_none_or(|at_us| at_us <= now_us)
         {
-            let before_us = self.came.last().map_or(0, |it| it.at_us);
+            let before_us = self.reached.last().map_or(0, |it| it.at_us);
             let at_us = next.at_us.unwrap_or(before_us).max(before_us);
-            self.came.push(StoryMoment { events, at_us });
+            self.reached.push(StoryMoment { events, at_us });
         }
     }
 
@@ -64,7 +64,7 @@ impl NarrationProgress {
     pub(super) fn moments(&self, events: u64, now_us: u64) -> Vec<StoryMoment> {
         let mut progress = self.clone();
         progress.pass_time(events, now_us);
-        progress.came
+        progress.reached
     }
 }
 

@@ -151,13 +151,13 @@ test("a leader that hears no follower keeps them from an election", ({ lab }) =>
   for (const from of [1, 3, 4, 5]) {
     lab.controller.apply({ cut: { from, to: 2, both: false } });
   }
-  expect(read(lab)).toMatchObject([{ fact: { outlook: { kind: "unheard" } } }]);
+  expect(read(lab)).toMatchObject([{ fact: { availability: { kind: "unheard" } } }]);
   for (const [replica, kind] of [
     [5, "unheard"],
     [4, "stalemate"],
   ] as const) {
     lab.controller.apply({ isolate: { replica } });
-    expect(read(lab, "fault")).toMatchObject([{ fact: { outlook: { kind } } }]);
+    expect(read(lab, "fault")).toMatchObject([{ fact: { availability: { kind } } }]);
   }
 });
 
@@ -171,7 +171,7 @@ test("elections that only an outdated replica could win are given up", ({ lab })
   lab.apply({ crash: { replica: 3 } });
   lab.apply({ cut: { from: 4, to: 5, both: true } });
   lab.controller.apply({ restart: { replica: 1 } });
-  expect(read(lab).at(-1)?.fact).toMatchObject({ outlook: { kind: "futile" } });
+  expect(read(lab).at(-1)?.fact).toMatchObject({ availability: { kind: "futile" } });
   expect(lab.controller.tour.pacer).toBeUndefined();
 });
 
@@ -276,7 +276,7 @@ test("a removed replica's elections are no consequence of a fault", ({ lab }) =>
   lab.playUntil(() => !lab.controller.tour.pacer);
   expect(lab.controller.state.told).toMatchObject([
     { fact: { kind: "configuration" } },
-    { fact: { outlook: { kind: "keeps_majority" } } },
+    { fact: { availability: { kind: "keeps_majority" } } },
   ]);
 });
 
@@ -284,7 +284,7 @@ test("one cut link is not called harmless, because it deposes the leader", ({ la
   begin(lab);
   lab.controller.apply({ cut: { from: 2, to: 4 } });
   const readings = read(lab, "deposed");
-  expect(readings[0]?.fact).toMatchObject({ outlook: { kind: "loses", replicas: [4] } });
+  expect(readings[0]?.fact).toMatchObject({ availability: { kind: "loses", replicas: [4] } });
   expect(kinds(readings)).toMatch(/^fault campaign .*deposed$/);
 });
 

@@ -329,8 +329,8 @@ test("a lost message is named only if it delays the request", ({ lab }) => {
     begin(lab);
     lab.submit(PUT);
     read(lab, "replies");
-    secondsUntil(lab, () => lab.controller.tour.pacer?.carriers.length === 4);
-    for (const { id } of lab.controller.tour.pacer?.carriers.slice(0, count) ?? []) {
+    secondsUntil(lab, () => lab.controller.tour.pacer?.followedMessages.length === 4);
+    for (const { id } of lab.controller.tour.pacer?.followedMessages.slice(0, count) ?? []) {
       lab.controller.apply({ drop: { message: id } });
     }
     return kinds(read(lab, "answer"));

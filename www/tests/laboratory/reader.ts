@@ -33,10 +33,10 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
     if (fact !== before) {
       expectTrueFact(lab, trail);
       if (fact?.kind === "elected" && !controller.shown.isReplay) {
-        const outlooks = readings.flatMap((it) =>
-          "outlook" in it.fact ? it.fact.outlook.kind : [],
+        const states = readings.flatMap((it) =>
+          "availability" in it.fact ? it.fact.availability.kind : [],
         );
-        expect(outlooks.at(-1) ?? "", trail).not.toMatch(/no_majority|keeps_majority/);
+        expect(states.at(-1) ?? "", trail).not.toMatch(/no_majority|keeps_majority/);
       }
       if (!countedIn(fact) || countedIn(fact) !== countedIn(before)) {
         expectTimeToRead(current, controller.speed, trail);
@@ -65,7 +65,7 @@ export function expectCompleteAccount(
   const reasons = ["keeps_majority", "no_majority", "unheard", "stalemate"];
   const texts = `${trail} ${readings.map(({ text }) => text).join(" ")}`;
   expect(
-    facts.some((fact) => !("outlook" in fact) || reasons.includes(fact.outlook.kind)),
+    facts.some((fact) => !("availability" in fact) || reasons.includes(fact.availability.kind)),
     texts,
   ).toBe(true);
   expect(lab.controller.tour.pacer, texts).toBeUndefined();
@@ -171,24 +171,27 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return "get" in fact.operation && at(fact.leader).role === "leader";
     case "unchanged":
     case "fault": {
-      const { outlook } = fact;
-      if (outlook.kind === "electing") {
-        return isTrue({ ...outlook, kind: "asks_again" }, world);
+      const { availability } = fact;
+      if (availability.kind === "electing") {
+        return isTrue({ ...availability, kind: "asks_again" }, world);
       }
       const holds =
-        "leader" in outlook
-          ? outlook.leader === newest &&
-            hasQuorum(newest) !== ["lacks_majority", "unheard", "stalemate"].includes(outlook.kind)
-          : !newest && ids.some(hasQuorum) === (outlook.kind !== "no_majority");
+        "leader" in availability
+          ? availability.leader === newest &&
+            hasQuorum(newest) !==
+              ["lacks_majority", "unheard", "stalemate"].includes(availability.kind)
+          : !newest && ids.some(hasQuorum) === (availability.kind !== "no_majority");
       const reaches =
-        !("replicas" in outlook) ||
-        outlook.replicas.every((id) => linked(id, outlook.leader) === (outlook.kind === "reaches"));
+        !("replicas" in availability) ||
+        availability.replicas.every(
+          (id) => linked(id, availability.leader) === (availability.kind === "reaches"),
+        );
       const able = ids.filter(hasQuorum);
       const stays =
-        outlook.kind === "unheard"
+        availability.kind === "unheard"
           ? able.length > 0 &&
             able.every((id) => !cuts.some(({ from, to }) => from === newest && to === id))
-          : (able.length === 0) === ["stalemate", "no_majority"].includes(outlook.kind);
+          : (able.length === 0) === ["stalemate", "no_majority"].includes(availability.kind);
       return (
         holds &&
         reaches &&

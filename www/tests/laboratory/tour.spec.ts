@@ -250,7 +250,9 @@ test("a lost answer is named, and the replay commits the put only once", ({ lab 
   begin(lab);
   lab.submit(PUT);
   lab.playUntil(() => lab.controller.state.line?.fact?.kind === "answer");
-  lab.controller.apply({ drop: { message: lab.controller.tour.pacer?.carriers[0]?.id ?? 0 } });
+  lab.controller.apply({
+    drop: { message: lab.controller.tour.pacer?.followedMessages[0]?.id ?? 0 },
+  });
   expect(read(lab, "lost").at(-1)?.fact).toMatchObject({ kind: "lost", replica: 2 });
   expect(lab.answer).toContain("A message was lost");
   lab.goTo(3_000_000);

@@ -59,8 +59,8 @@ impl Timeline {
         budget: &mut u64,
     ) -> Found {
         loop {
-            if let Some(came) = self.world().story().get(step) {
-                return Found::At(came.events);
+            if let Some(moment) = self.world().story().get(step) {
+                return Found::At(moment.events);
             }
             if let Err(end) = self.search_step(until_us, budget) {
                 return end;

@@ -220,18 +220,18 @@ export class RaftNarrationPanel extends Part {
     if (narrationSeed(run) !== undefined) {
       return nothing;
     }
-    const { steps, came, moments } = narration;
+    const { steps, reached, moments } = narration;
     // After the user has acted, the steps may not be true, so none is marked as reached.
     const isAccurate = !this.#isChanged;
     const fact = this.controller.state.line?.fact;
     return html`<ol class="steps" aria-label=${words.step_by_step}>
       ${steps.map((step, at) => {
-        const now = isAccurate && at === (fact?.kind === "caption" ? fact.step : came - 1);
+        const now = isAccurate && at === (fact?.kind === "caption" ? fact.step : reached - 1);
         const moment = moments[at];
         const us = step.on === undefined ? (step.at_us ?? moment?.at_us) : moment?.at_us;
-        return html`<li class=${now ? "now" : isAccurate && at < came ? "past" : "to-come"}>
+        return html`<li class=${now ? "now" : isAccurate && at < reached ? "past" : "to-come"}>
           <button class="moment"
-            title=${at < came ? words.back_to_this_step : words.on_to_this_step}
+            title=${at < reached ? words.back_to_this_step : words.on_to_this_step}
             aria-current=${now ? "step" : nothing}
             @click=${() => this.controller.time.toStep(at)}
           >

@@ -46,8 +46,8 @@ export function textOf({ run, trace }: Described, row: number): string {
 /** Renders an event with its causes and effects. */
 export function about(described: Described, row: number) {
   const { run, trace } = described;
-  const led = run?.look((world) => [...world.ledHere(row, CHAIN_MAX)]) ?? [];
-  const came = run?.look((world) => [...world.cameOf(row, CHAIN_MAX)]) ?? [];
+  const causes = run?.look((world) => [...world.ledHere(row, CHAIN_MAX)]) ?? [];
+  const effects = run?.look((world) => [...world.cameOf(row, CHAIN_MAX)]) ?? [];
   const broken =
     trace.at(row, HappeningField.Detail) === 1 && trace.kind(row) === HappeningKind.Decided;
   return html`<section class="about" aria-label=${words.the_selected_event}>
@@ -62,12 +62,12 @@ export function about(described: Described, row: number) {
     </p>
     <div class="chains">
       <div>
-        <h2 id="led">${words.what_led_here}</h2>
-        ${led.length > 1 ? chain(described, led.slice(1), "led") : html`<p class="muted">${words.no_known_cause}</p>`}
+        <h2 id="causes">${words.what_led_here}</h2>
+        ${causes.length > 1 ? chain(described, causes.slice(1), "causes") : html`<p class="muted">${words.no_known_cause}</p>`}
       </div>
       <div>
-        <h2 id="came">${words.what_followed_from_it}</h2>
-        ${came.length > 0 ? chain(described, came, "came") : html`<p class="muted">${words.nothing_yet}</p>`}
+        <h2 id="effects">${words.what_followed_from_it}</h2>
+        ${effects.length > 0 ? chain(described, effects, "effects") : html`<p class="muted">${words.nothing_yet}</p>`}
       </div>
     </div>
   </section>`;

@@ -36,7 +36,7 @@ export function isSlowMotion(speed: number): boolean {
 }
 
 /** Returns the factor by which a speed shortens the time for reading. A slower speed leaves that time as it is. */
-export function hasteAt(speed: number): number {
+export function readingSpeedup(speed: number): number {
   return Math.max(1, speed / FIRST_SPEED);
 }
 

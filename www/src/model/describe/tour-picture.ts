@@ -6,7 +6,7 @@ import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
 import { FIRST_SPEED } from "../core/speed.js";
-import type { Carrier, Fact } from "../core/tour/facts.js";
+import type { Fact, MessageInFlight } from "../core/tour/facts.js";
 import { isGenerated } from "../core/tour/line.js";
 import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
@@ -16,15 +16,15 @@ const FAINT = 0.25;
 
 /** Lights single messages instead of links, since a heartbeat may share their link. */
 class MessageSpotlight extends Spotlight {
-  readonly #carriers: readonly Carrier[];
+  readonly #followedMessages: readonly MessageInFlight[];
 
-  constructor(carriers: readonly Carrier[]) {
+  constructor(followedMessages: readonly MessageInFlight[]) {
     super();
-    this.#carriers = carriers;
+    this.#followedMessages = followedMessages;
   }
 
   override lights(link: Link): boolean {
-    return "id" in link && this.#carriers.some(({ id }) => id === link.id);
+    return "id" in link && this.#followedMessages.some(({ id }) => id === link.id);
   }
 }
 
@@ -37,18 +37,20 @@ export function pictureFor({ tour, state }: Pick<Controller, "tour" | "state">):
 export function tourPicture(pacer: Pacer): DescribeFrame {
   const { fact, isRead } = pacer;
   // Among the many ballots of a split vote, a refusal's sentence means only one.
-  const carriers =
+  const followedMessages =
     fact?.kind === "refusal" && !isRead
-      ? pacer.carriers.filter(({ from, to }) => from === fact.voter && to === fact.candidate)
-      : pacer.carriers;
-  const isWaiting = isRead && carriers.length === 0;
+      ? pacer.followedMessages.filter(
+          ({ from, to }) => from === fact.voter && to === fact.candidate,
+        )
+      : pacer.followedMessages;
+  const isWaiting = isRead && followedMessages.length === 0;
   return ({ state }, run, frame, setting) => {
     // A replay is slow, whatever speed the cluster has.
     const { scene, look } = framePicture({ state, tempo: FIRST_SPEED }, run, frame, setting);
     const stressed = (message: Message): Message => {
-      const carrier = carriers.find(({ id }) => id === message.id);
-      return carrier
-        ? { ...message, label: labelOf(carrier, fact, frame.view) ?? message.label }
+      const followed = followedMessages.find(({ id }) => id === message.id);
+      return followed
+        ? { ...message, label: labelOf(followed, fact, frame.view) ?? message.label }
         : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
     };
     return {
@@ -59,7 +61,7 @@ export function tourPicture(pacer: Pacer): DescribeFrame {
       },
       look: {
         ...look,
-        spotlight: new MessageSpotlight(carriers),
+        spotlight: new MessageSpotlight(followedMessages),
         marks: new Spotlight(state.line?.names, 1),
       },
     };
@@ -67,12 +69,12 @@ export function tourPicture(pacer: Pacer): DescribeFrame {
 }
 
 /** Returns a label for a message whose usual one does not say what it means for the request. */
-function labelOf(carrier: Carrier, fact: Fact | undefined, view: View) {
+function labelOf(message: MessageInFlight, fact: Fact | undefined, view: View) {
   if (fact?.kind === "round" || fact?.kind === "confirmations") {
-    return [carrier.from === fact.leader ? speech.do_i_lead : speech.you_lead];
+    return [message.from === fact.leader ? speech.do_i_lead : speech.you_lead];
   }
   return fact?.kind === "redirect"
-    ? fullWords(carrier, view, { logs: true, terms: true, cells: [] }).lines
+    ? fullWords(message, view, { logs: true, terms: true, cells: [] }).lines
     : undefined;
 }
 

@@ -29,25 +29,28 @@ fn every_narration_has_steps_and_all_of_them_are_reached() {
             notices.extend(world.take_notices());
         }
         notices.extend(world.take_notices());
-        let came = world.story();
-        assert_eq!(came.len(), steps.len(), "{name}: {came:?}");
-        assert!(came.is_sorted_by_key(|it| it.at_us), "{name}: {came:?}");
+        let reached = world.story();
+        assert_eq!(reached.len(), steps.len(), "{name}: {reached:?}");
+        assert!(
+            reached.is_sorted_by_key(|it| it.at_us),
+            "{name}: {reached:?}"
+        );
         let mut before_us = 0;
-        for (step, came) in steps.iter().zip(&came) {
+        for (step, reached) in steps.iter().zip(&reached) {
             let words = step.say.split_whitespace().count();
             assert!(words <= 40, "{name}: {words} words: {}", step.say);
-            assert!(step.at_us.is_none_or(|at_us| at_us <= came.at_us));
+            assert!(step.at_us.is_none_or(|at_us| at_us <= reached.at_us));
             if step.on.is_none() {
                 // A step that waits for no event appears at its own time. If it has no time either, like the
                 // conclusion, it appears together with the previous step.
-                assert_eq!(came.at_us, step.at_us.unwrap_or(before_us), "{name}");
+                assert_eq!(reached.at_us, step.at_us.unwrap_or(before_us), "{name}");
             }
-            before_us = came.at_us;
+            before_us = reached.at_us;
             if step.on == Some(StoryEvent::LeaderElected)
                 && let Some(named) = named_leader(&step.say)
             {
                 let elected = notices.iter().any(|notice| {
-                    notice.event == came.events
+                    notice.event == reached.events
                         && matches!(notice.what, TraceEvent::LeaderElected { replica, .. } if replica == named)
                 });
                 assert!(elected, "{name}: {}", step.say);
@@ -87,18 +90,18 @@ fn a_step_that_waits_for_an_event_is_reached_with_it_and_not_before() {
     let elected = show.notices.iter().find(
         |notice| matches!(notice.what, TraceEvent::LeaderElected { term: of, .. } if of == term),
     );
-    let came = show.world.story()[4];
-    assert_eq!(Some(came.events), elected.map(|notice| notice.event));
+    let reached = show.world.story()[4];
+    assert_eq!(Some(reached.events), elected.map(|notice| notice.event));
 }
 
 #[test]
 fn a_step_that_waits_for_a_time_is_reached_between_the_events_around_it() {
     let mut show = Show::of("replicated-put");
     show.at(SECOND);
-    let came = show.world.story();
+    let reached = show.world.story();
     // First R3 has the entry, then all replicas have it, and only then does R3 learn of their copies.
-    let committed = &came[4];
-    assert!(came[2].events < came[3].events && came[3].events < committed.events - 1);
+    let committed = &reached[4];
+    assert!(reached[2].events < reached[3].events && reached[3].events < committed.events - 1);
     let recording = Recording::untouched(
         Shipped::by_name("replicated-put")
             .expect("it ships")
@@ -107,7 +110,7 @@ fn a_step_that_waits_for_a_time_is_reached_between_the_events_around_it() {
     let entry = LogIndex(2);
     for (step, copies) in [(2, 1), (3, 5)] {
         let world = recording
-            .replay(came[step].events)
+            .replay(reached[step].events)
             .expect("it has happened");
         let view = world.view();
         let has = |replica: &&ReplicaView| replica.log.last_index == entry;

@@ -56,13 +56,13 @@ const SENTENCES = (
       you
         ? say(words.you_sent, { message: summaryText(summary), to: endpointName(summary.to) })
         : say(words.sent, { who, message: summaryText(summary), to: endpointName(summary.to) }),
-    received: ({ letter: summary, outcome: came }) => {
+    received: ({ letter: summary, outcome }) => {
       const message = summaryText(summary);
       const from = endpointName(summary.from);
       const receipt = you
         ? say(words.you_received, { message, from })
         : say(words.received, { who, message, from });
-      return match(came, outcomes(receipt));
+      return match(outcome, outcomes(receipt));
     },
     lost: ({ letter: summary, cause }) =>
       say(notices.message_lost, {

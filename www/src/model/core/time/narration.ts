@@ -12,7 +12,7 @@ type Step = DeepRequired<StoryStep>;
 export interface NarrationNow {
   readonly steps: readonly Step[];
   /** The number of steps that have occurred. */
-  readonly came: number;
+  readonly reached: number;
   /** The moment of each step, if it is known. */
   readonly moments: readonly (StoryMoment | undefined)[];
 }
@@ -44,13 +44,14 @@ export function narrationNow(
   if (typeof narration === "string") {
     return undefined;
   }
-  const came = run.look((world) => world.story()) ?? [];
+  const reached = run.look((world) => world.story()) ?? [];
   const ofWorld = known.get(run) ?? new Map<number, readonly StoryMoment[]>();
   known.set(run, ofWorld);
   const before = ofWorld.get(branch ?? 0) ?? [];
-  const all = came.length >= before.length ? came : [...came, ...before.slice(came.length)];
+  const all =
+    reached.length >= before.length ? reached : [...reached, ...before.slice(reached.length)];
   ofWorld.set(branch ?? 0, all);
-  return { steps: narration, came: came.length, moments: narration.map((_, at) => all[at]) };
+  return { steps: narration, reached: reached.length, moments: narration.map((_, at) => all[at]) };
 }
 
 /** True if the narration may have been written for the run's recorded actions. That of a built-in scenario was not. */

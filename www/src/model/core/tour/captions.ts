@@ -4,7 +4,7 @@ import { type Caption, type Change, type Reporter, timeoutsUs } from "./facts.js
 import { captionParts } from "./sentences.js";
 
 export class CaptionReporter implements Reporter {
-  readonly carriers = [];
+  readonly followedMessages = [];
   stopsUs: readonly number[] = [];
   readonly #steps: readonly StoryStep[];
   readonly #isNarrow: () => boolean;

@@ -4,7 +4,6 @@ import { talliesOf } from "../../../base/wasm/membership.js";
 import {
   type Campaign,
   type CampaignCause,
-  type Carrier,
   type Change,
   type ElectionFact,
   examplesIn,
@@ -12,11 +11,12 @@ import {
   isViable,
   leadersIn,
   Mentions,
+  type MessageInFlight,
 } from "./facts.js";
 import { isMajority } from "./hops.js";
 
 export class Elections {
-  carriers: readonly Carrier[] = [];
+  followedMessages: readonly MessageInFlight[] = [];
   /** True once a replica has won twice. The leaders then keep deposing each other, and no more is reported. */
   isExhausted = false;
   readonly #mentions = new Mentions();
@@ -26,10 +26,10 @@ export class Elections {
   readonly #repeaters = new Set<number>();
   /** The term of each candidate that had no answers to await when the reports began. */
   readonly #stalled = new Map<number, number>();
-  #flight: readonly Carrier[] = [];
+  #flight: readonly MessageInFlight[] = [];
 
   /** Also follows the elections that are under way in `view`, whose ballots are among `flight`. */
-  constructor(view: View, flight: readonly Carrier[]) {
+  constructor(view: View, flight: readonly MessageInFlight[]) {
     for (const replica of view.replicas.filter(isCampaigning)) {
       const isAsking = replica.writing || flight.some((message) => isBallotOf(replica, message));
       const group = isAsking && isViable(view, replica.id) ? this.#followed : this.#stalled;
@@ -55,7 +55,7 @@ export class Elections {
       ...open.flatMap((candidate) => this.#votes(candidate, change)),
     ];
     this.#flight = flight;
-    this.carriers = flight.filter(
+    this.followedMessages = flight.filter(
       (message) => !message.held && open.some((it) => isBallotOf(it, message)),
     );
     return [...facts, ...this.#failure(open, view)];
@@ -70,7 +70,7 @@ export class Elections {
       if (role === "candidate" && asks && isViable(view, candidate)) {
         this.#stalled.delete(candidate);
         this.#followed.set(candidate, term);
-        if (this.#mentions.admits(["asks_again"], examplesIn(view))) {
+        if (this.#mentions.tryAdd(["asks_again"], examplesIn(view))) {
           facts.push({ kind: "asks_again", candidate, term });
         }
       }
@@ -119,12 +119,12 @@ export class Elections {
     if (!isViable(view, candidate)) {
       const isNews = cause === "action" || before.replicas[candidate - 1]?.role === "follower";
       const kind = isOutsider(view, candidate) ? "removed" : "hopeless";
-      return isNews && mentions.admits([kind]) ? [{ kind, candidate }] : [];
+      return isNews && mentions.tryAdd([kind]) ? [{ kind, candidate }] : [];
     }
     if (view.replicas[candidate - 1]?.role === "pre_candidate") {
       if (
-        !mentions.admits(["pre_vote", candidate]) ||
-        !mentions.admits(["pre_votes"], examplesIn(view))
+        !mentions.tryAdd(["pre_vote", candidate]) ||
+        !mentions.tryAdd(["pre_votes"], examplesIn(view))
       ) {
         return [];
       }
@@ -136,19 +136,19 @@ export class Elections {
       .map(({ id }) => id)
       .filter((id) => this.#followed.get(id) === term && isViable(view, id));
     // After a split vote, a second round may well end differently. A rival belongs to a round that is being reported.
-    const isRepeat = this.#repeaters.has(candidate) || !mentions.admits(["rounds", candidate], 2);
+    const isRepeat = this.#repeaters.has(candidate) || !mentions.tryAdd(["rounds", candidate], 2);
     if (isRepeat && rivals.length === 0) {
-      return mentions.admits(["more_elections"]) ? [{ kind: "more_elections" }] : [];
+      return mentions.tryAdd(["more_elections"]) ? [{ kind: "more_elections" }] : [];
     }
     this.#followed.set(candidate, term);
-    return mentions.admits(["campaign", term], examplesIn(view))
+    return mentions.tryAdd(["campaign", term], examplesIn(view))
       ? [{ kind: "campaign", candidate, term, cause, rivals }]
       : [];
   }
 
   #victory(campaign: Campaign, atUs: number, { before, view }: Change): ElectionFact[] {
     const { candidate, term } = campaign;
-    this.isExhausted = !this.#mentions.admits(["victory", candidate]);
+    this.isExhausted = !this.#mentions.tryAdd(["victory", candidate]);
     this.#repeaters.add(candidate);
     // A leader no longer lists its votes, so the last ones are taken from the messages that have just arrived.
     const { votes = [], membership } = before.replicas[candidate - 1] ?? {};
@@ -184,8 +184,8 @@ export class Elections {
           reason !== "granted" &&
           candidates.some((it) => it.id === candidate && it.term === term) &&
           // One sentence covers all the candidates that a voter refuses because it has voted.
-          this.#mentions.admits(["refusal", voter, term, "already_voted" in reason || candidate]) &&
-          this.#mentions.admits(["refusals", term], examplesIn(view))
+          this.#mentions.tryAdd(["refusal", voter, term, "already_voted" in reason || candidate]) &&
+          this.#mentions.tryAdd(["refusals", term], examplesIn(view))
         ) {
           facts.push({ kind: "refusal", voter, candidate, term, reason });
         }
@@ -264,7 +264,7 @@ function hasWinner({ role, term }: ReplicaView, view: View): boolean {
 }
 
 /** True for a candidate's request for a vote or a pre-vote, and for the reply. */
-function isBallotOf({ id }: ReplicaView, { body, from, to }: Carrier): boolean {
+function isBallotOf({ id }: ReplicaView, { body, from, to }: MessageInFlight): boolean {
   return (
     typeof body === "object" &&
     (("request_vote" in body && from === id) || ("vote" in body && to === id))

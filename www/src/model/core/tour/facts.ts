@@ -73,7 +73,7 @@ export type ElectionFact =
   | { kind: "outdated_leader" | "quorum_lost" | "retired"; replica: number; term: number };
 
 /** The state in which a fault or a repair leaves the cluster. */
-export type Outlook =
+export type Availability =
   | { kind: "keeps_majority" | "has_majority" | "lacks_majority"; leader: number }
   /** The leader lacks a majority, and stays: its heartbeats still arrive, or no other replica has a majority either. */
   | { kind: "unheard" | "stalemate"; leader: number }
@@ -83,9 +83,9 @@ export type Outlook =
 
 export type FaultFact =
   /** The actions are all those of one moment. */
-  | { kind: "fault"; actions: Action[]; outlook: Outlook }
+  | { kind: "fault"; actions: Action[]; availability: Availability }
   /** The reason why a fault has had no consequences, if its own sentence gave none. */
-  | { kind: "unchanged"; outlook: Outlook }
+  | { kind: "unchanged"; availability: Availability }
   | { kind: "mismatch" | "sends"; replica: number; leader: number }
   | { kind: "configuration"; leader: number; index: number; membership: MembershipView }
   | { kind: "members"; notice: Notice }
@@ -107,7 +107,7 @@ export type Note =
   | { kind: "commit_spreads"; leader: number }
   | { kind: "empty_store"; replica: number };
 
-export type Carrier = Omit<InFlight, "entries"> & MessageDetail;
+export type MessageInFlight = Omit<InFlight, "entries"> & MessageDetail;
 
 /** The events between two frames, and the cluster before and after them. */
 export interface Change {
@@ -115,7 +115,7 @@ export interface Change {
   readonly before: View;
   readonly view: View;
   readonly notices: readonly Notice[];
-  readonly flight: readonly Carrier[];
+  readonly flight: readonly MessageInFlight[];
 }
 
 /** Follows one subject through a run. It changes nothing, and knows neither sentences nor wall time. */
@@ -123,8 +123,8 @@ export interface Reporter {
   /** Returns the new facts, causes first. */
   report(change: Change): Fact[];
   /** The messages in flight that the reader should follow. */
-  readonly carriers: readonly Carrier[];
-  /** The virtual times at which a new fact may arise, besides the arrivals of the carriers. */
+  readonly followedMessages: readonly MessageInFlight[];
+  /** The virtual times at which a new fact may arise, besides the arrivals of those messages. */
   readonly stopsUs: readonly number[];
   readonly isOver: boolean;
 }
@@ -155,7 +155,7 @@ export function awaitsFirstElection({ replicas }: View): boolean {
   return replicas.every(({ term, role }) => term === 0 && role === "follower");
 }
 
-export function flightIn(world: Simulation): Carrier[] {
+export function flightIn(world: Simulation): MessageInFlight[] {
   return readMessages(world.messages(), MESSAGES_MAX).flatMap((message) => {
     const detail = world.message(message.id);
     return detail ? [{ ...message, ...detail }] : [];
@@ -197,7 +197,7 @@ export class Mentions {
   readonly #counts = new Map<string, number>();
 
   /** Counts a mention, and returns true unless the subject has had its share. */
-  admits(subject: readonly unknown[], timesMax = 1): boolean {
+  tryAdd(subject: readonly unknown[], timesMax = 1): boolean {
     const key = subject.join();
     const times = (this.#counts.get(key) ?? 0) + 1;
     this.#counts.set(key, times);

@@ -4,14 +4,14 @@ import { actionIn } from "../../../base/text/events/journal.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
 import { contenderIn, Elections, isCampaigning } from "./elections.js";
 import {
+  type Availability,
   awaitsFirstElection,
-  type Carrier,
   type Change,
   examplesIn,
   type Fact,
   isViable,
   Mentions,
-  type Outlook,
+  type MessageInFlight,
   type Reporter,
   timeoutsUs,
 } from "./facts.js";
@@ -55,8 +55,8 @@ const QUIET_TIMEOUTS = 3;
 /** A winner is awaited for this many more. None may come, if only an outdated replica reaches a majority. */
 const ELECTION_TIMEOUTS = 7;
 
-/** These outlooks already say why no election follows. */
-const REASONS: readonly Outlook["kind"][] = [
+/** These states already say why no election follows. */
+const REASONS: readonly Availability["kind"][] = [
   "keeps_majority",
   "no_majority",
   "unheard",
@@ -72,7 +72,7 @@ export function isReported({ what }: Notice): boolean {
 }
 
 export class FaultReporter implements Reporter {
-  carriers: readonly Carrier[] = [];
+  followedMessages: readonly MessageInFlight[] = [];
   stopsUs: readonly number[] = [];
   isOver = true;
   readonly #tickUs: number;
@@ -127,7 +127,7 @@ export class FaultReporter implements Reporter {
     );
 
     this.#owesReason &&= facts.every(({ kind }) => kind === "fault");
-    if (facts.length + actions.length + this.#repairs.carriers.length > 0) {
+    if (facts.length + actions.length + this.#repairs.followedMessages.length > 0) {
       this.#settledUs = view.now_us + QUIET_TIMEOUTS * timeoutUs;
     }
     const awaitsLeader =
@@ -136,10 +136,13 @@ export class FaultReporter implements Reporter {
       view.now_us >= this.#settledUs + (awaitsLeader ? ELECTION_TIMEOUTS * timeoutUs : 0);
     if (this.isOver && (this.#owesReason || (awaitsLeader && this.#wasAwaiting))) {
       this.#owesReason = false;
-      facts.push({ kind: "unchanged", outlook: reasonForCalm(view) });
+      facts.push({ kind: "unchanged", availability: reasonForCalm(view) });
     }
     this.#wasAwaiting = awaitsLeader && !this.isOver;
-    this.carriers = [...this.#elections.carriers, ...this.#repairs.carriers];
+    this.followedMessages = [
+      ...this.#elections.followedMessages,
+      ...this.#repairs.followedMessages,
+    ];
     this.stopsUs = [...timeoutsUs(view), this.#settledUs];
     return facts;
   }
@@ -158,15 +161,15 @@ export class FaultReporter implements Reporter {
     const actions = [...(earlier?.actions ?? []), ...added];
     const whole = { ...change, before: earlier?.before ?? change.before };
     this.#latest = { atUs, actions, before: whole.before };
-    const outlook = outlookOf(whole, this.#repairs.noteReturns(whole, actions));
-    this.#owesReason = !REASONS.includes(outlook.kind);
+    const availability = availabilityOf(whole, this.#repairs.noteReturns(whole, actions));
+    this.#owesReason = !REASONS.includes(availability.kind);
     // In a large cluster, a few faults stand for a quick series of similar ones.
-    const isNews = earlier || this.#series.admits([outlook.kind], examplesIn(change.view));
-    return isNews ? [{ kind: "fault", actions, outlook }] : [];
+    const isNews = earlier || this.#series.tryAdd([availability.kind], examplesIn(change.view));
+    return isNews ? [{ kind: "fault", actions, availability }] : [];
   }
 }
 
-function outlookOf(change: Change, returned: number[]): Outlook {
+function availabilityOf(change: Change, returned: number[]): Availability {
   const contender = contenderIn(change);
   if (contender) {
     return { kind: "electing", candidate: contender.id, term: contender.term };
@@ -196,7 +199,7 @@ function outlookOf(change: Change, returned: number[]): Outlook {
 }
 
 /** Returns the reason why a cluster that has settled gets no new leader. */
-function reasonForCalm(view: View): Outlook {
+function reasonForCalm(view: View): Availability {
   const { leader } = view;
   if (leader === undefined) {
     return { kind: canElect(view) ? "futile" : "no_majority" };

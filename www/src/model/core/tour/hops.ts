@@ -9,7 +9,7 @@ import type {
 } from "../../../../pkg/raftarium.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import { type Carrier, isViable, leadersIn } from "./facts.js";
+import { isViable, leadersIn, type MessageInFlight } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
 const ENTRIES_BACK = 64;
@@ -41,10 +41,10 @@ export interface Position {
   /** The hop, or `undefined` if the request is answered, or nothing carries it now. */
   readonly hop: Hop | undefined;
   /** The messages in flight that belong to the hop. */
-  readonly carriers: readonly Carrier[];
+  readonly followedMessages: readonly MessageInFlight[];
 }
 
-const NOWHERE: Position = { hop: undefined, carriers: [] };
+const NOWHERE: Position = { hop: undefined, followedMessages: [] };
 
 type RequestId = Pick<CommandView, "client" | "sequence">;
 
@@ -92,21 +92,21 @@ export class HopFinder {
   /** The leader's decision on a read that bypasses the log. A lease needs no round. */
   #read: { leader: number; round: number | undefined } | undefined;
   /** The replies to that round. The core does not report them, so they are counted as they arrive. */
-  #confirming: readonly Carrier[] = [];
+  #confirming: readonly MessageInFlight[] = [];
   readonly #confirmed = new Set<number>();
 
   constructor(request: CommandView) {
     this.#request = request;
   }
 
-  locate(world: Simulation, view: View, flight: readonly Carrier[]): Position {
+  locate(world: Simulation, view: View, flight: readonly MessageInFlight[]): Position {
     this.#noteRead(world, view, flight);
     const position =
       this.#atClient(view, flight) ??
       this.#inLog(world, view, flight) ??
       this.#besideLog(view, flight) ??
       NOWHERE;
-    const [first] = position.carriers;
+    const [first] = position.followedMessages;
     if (first?.kind === "client_request" || first?.kind === "read_index") {
       this.#arrival = { replica: first.to, atUs: first.view.arrive_us };
       // A retry needs a decision and a round of its own.
@@ -131,33 +131,36 @@ export class HopFinder {
       : undefined;
   }
 
-  #atClient(view: View, flight: readonly Carrier[]): Position | undefined {
+  #atClient(view: View, flight: readonly MessageInFlight[]): Position | undefined {
     const { client, sequence } = this.#request;
     if (clientIn(view, client)?.away) {
       return undefined;
     }
     // The newest message counts, because an older one may be a duplicate that lags behind.
-    for (const carrier of flight.toReversed()) {
-      const { body, from, to } = carrier;
+    for (const message of flight.toReversed()) {
+      const { body, from, to } = message;
       if (typeof body !== "object" || Math.min(from, to) !== -client) {
         continue;
       }
-      const carriers = [carrier];
+      const followedMessages = [message];
       if ("answer" in body && body.answer.sequence === sequence) {
-        return { hop: { kind: "answer", replica: from }, carriers };
+        return { hop: { kind: "answer", replica: from }, followedMessages };
       }
       if ("redirect" in body && body.redirect.sequence === sequence) {
-        return { hop: { kind: "redirect", replica: from, leader: body.redirect.leader }, carriers };
+        return {
+          hop: { kind: "redirect", replica: from, leader: body.redirect.leader },
+          followedMessages,
+        };
       }
       if ("request" in body && body.request.command.sequence === sequence) {
         const leads = leadersIn(view)[0]?.id === to;
-        return { hop: { kind: "request", replica: to, leads }, carriers };
+        return { hop: { kind: "request", replica: to, leads }, followedMessages };
       }
     }
     return undefined;
   }
 
-  #inLog(world: Simulation, view: View, flight: readonly Carrier[]): Position | undefined {
+  #inLog(world: Simulation, view: View, flight: readonly MessageInFlight[]): Position | undefined {
     const copies = copiesOf(world, view, this.#request);
     const leader = copies && view.replicas[copies.leader - 1];
     if (!copies || !leader || leader.commit_index >= copies.index) {
@@ -173,13 +176,13 @@ export class HopFinder {
     const replies = ofTerm.filter(
       (it) => awaited.includes(it.from) && (acceptanceIn(it)?.match_index ?? 0) >= index,
     );
-    const carriers = [...sent, ...replies];
+    const followedMessages = [...sent, ...replies];
     // No message leaves a replica before the entry is on its disk.
     const isWriting = view.replicas.some(
       ({ status, term, log, writing }) =>
         status === "running" && term === leader.term && writing && log.last_index >= index,
     );
-    if (carriers.every(({ held }) => held) && !isWriting) {
+    if (followedMessages.every(({ held }) => held) && !isWriting) {
       // A new leader sends the entry only after the followers have accepted its earlier ones.
       const earlier = ofTerm.filter(
         (it) =>
@@ -192,19 +195,19 @@ export class HopFinder {
               )),
       );
       if (earlier.length > 0 && isViable(view, leader.id)) {
-        return { hop: { kind: "entry", ...copies }, carriers: earlier };
+        return { hop: { kind: "entry", ...copies }, followedMessages: earlier };
       }
       return isMajority(copies.tallies)
         ? NOWHERE
-        : { hop: { kind: "lacks_copies", ...copies }, carriers: [] };
+        : { hop: { kind: "lacks_copies", ...copies }, followedMessages: [] };
     }
     const hasReplies =
       replies.some((it) => it.view.lost_us === undefined) || awaited.length < followers.length;
-    return { hop: { kind: hasReplies ? "replies" : "entry", ...copies }, carriers };
+    return { hop: { kind: hasReplies ? "replies" : "entry", ...copies }, followedMessages };
   }
 
   /** Locates a read by read index or lease, which makes no entry. */
-  #besideLog(view: View, flight: readonly Carrier[]): Position | undefined {
+  #besideLog(view: View, flight: readonly MessageInFlight[]): Position | undefined {
     const replica = clientIn(view, this.#request.client)?.current?.asked;
     if (replica === undefined || !("get" in this.#request.operation)) {
       return undefined;
@@ -215,14 +218,17 @@ export class HopFinder {
       if (!forward) {
         return undefined;
       }
-      return { hop: { kind: "forward", replica, leader: forward.to }, carriers: [forward] };
+      return { hop: { kind: "forward", replica, leader: forward.to }, followedMessages: [forward] };
     }
     const round = this.#read?.round;
     const tallies = talliesAt(leader, [...this.#confirmed]);
     if (round === undefined || isMajority(tallies)) {
       const reply = flight.find(({ kind, to }) => kind === "read_index_answer" && to === replica);
       return (
-        reply && { hop: { kind: "read_index", replica, leader: leader.id }, carriers: [reply] }
+        reply && {
+          hop: { kind: "read_index", replica, leader: leader.id },
+          followedMessages: [reply],
+        }
       );
     }
     const sent = flight.filter(
@@ -232,16 +238,19 @@ export class HopFinder {
         "append_entries" in body &&
         body.append_entries.round >= round,
     );
-    const carriers = [...sent, ...this.#confirming];
-    if (carriers.every(({ held }) => held)) {
-      return { hop: { kind: "lacks_confirmations", leader: leader.id, tallies }, carriers: [] };
+    const followedMessages = [...sent, ...this.#confirming];
+    if (followedMessages.every(({ held }) => held)) {
+      return {
+        hop: { kind: "lacks_confirmations", leader: leader.id, tallies },
+        followedMessages: [],
+      };
     }
     const hasReplies = this.#confirming.length + this.#confirmed.size > 0;
     const kind = hasReplies ? "confirmations" : "round";
-    return { hop: { kind, leader: leader.id, tallies }, carriers };
+    return { hop: { kind, leader: leader.id, tallies }, followedMessages };
   }
 
-  #noteRead(world: Simulation, view: View, flight: readonly Carrier[]): void {
+  #noteRead(world: Simulation, view: View, flight: readonly MessageInFlight[]): void {
     this.#read ??= this.#readDecision(world);
     const leader = leadersIn(view).find(({ id }) => id === this.#read?.leader);
     const round = this.#read?.round;
@@ -281,12 +290,12 @@ function talliesAt(leader: ReplicaView, followers: readonly number[]): Tally[] {
   return talliesOf(leader.membership, [leader.id, ...followers]);
 }
 
-function acceptanceIn({ body }: Carrier) {
+function acceptanceIn({ body }: MessageInFlight) {
   return typeof body === "object" && "append_accepted" in body ? body.append_accepted : undefined;
 }
 
 /** Returns the round that a reply confirms, or 0. A follower that rejects entries still accepts the leader. */
-function roundIn(reply: Carrier): number {
+function roundIn(reply: MessageInFlight): number {
   const { body } = reply;
   return typeof body === "object" && "append_rejected" in body
     ? body.append_rejected.round

@@ -4,8 +4,8 @@
  */
 import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { readingMs } from "../../../base/text/reading.js";
-import { FLIGHT_MS, hasteAt, USUAL_LATENCY_US } from "../speed.js";
-import { type Carrier, type Change, type Fact, flightIn, type Reporter } from "./facts.js";
+import { FLIGHT_MS, readingSpeedup, USUAL_LATENCY_US } from "../speed.js";
+import { type Change, type Fact, flightIn, type MessageInFlight, type Reporter } from "./facts.js";
 import { factText } from "./sentences.js";
 
 /** The wall time for which the picture rests when a count changes. */
@@ -48,7 +48,7 @@ export class Pacer {
   #queue: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
-  #carriers: readonly Carrier[] = [];
+  #followedMessages: readonly MessageInFlight[] = [];
   #stopsUs: readonly number[] = [];
   /** The virtual time that must not be reached before the sentence has been read. */
   #limitUs = 0;
@@ -78,8 +78,8 @@ export class Pacer {
   }
 
   /** The messages that are stressed, and move slowly. */
-  get carriers(): readonly Carrier[] {
-    return this.#unreadMs > -SLOW_MS_MAX ? this.#carriers : [];
+  get followedMessages(): readonly MessageInFlight[] {
+    return this.#unreadMs > -SLOW_MS_MAX ? this.#followedMessages : [];
   }
 
   /** Takes the reporters' new facts, and moves on to the next sentence if it is due. */
@@ -137,19 +137,23 @@ export class Pacer {
 
   /** Returns the virtual time to show `elapsedMs` after `us`. Time never runs faster than `speed`. */
   after(us: number, elapsedMs: number, speed: number): number {
-    const spentMs = elapsedMs * hasteAt(speed);
+    const spentMs = elapsedMs * readingSpeedup(speed);
     const unreadMs = this.#unreadMs;
     this.#unreadMs -= spentMs;
     if (this.#queue.length > 0 || this.#isBehind) {
       return us;
     }
     // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
-    const stopsUs = [...this.#stopsUs, ...this.carriers.map(endUs)].filter((atUs) => atUs > us);
+    const stopsUs = [...this.#stopsUs, ...this.followedMessages.map(endUs)].filter(
+      (atUs) => atUs > us,
+    );
     const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
     const flightMs = this.fact?.kind === "routine" ? ROUTINE_FLIGHT_MS : FLIGHT_MS;
-    if (this.carriers.length > 0) {
+    if (this.followedMessages.length > 0) {
       // One slow link must not hurry the others.
-      const latencyUs = Math.min(...this.carriers.map(({ view }) => view.arrive_us - view.sent_us));
+      const latencyUs = Math.min(
+        ...this.followedMessages.map(({ view }) => view.arrive_us - view.sent_us),
+      );
       limitsUs.push(us + (Math.max(1, latencyUs) * spentMs) / flightMs);
     } else if (unreadMs > -SLOW_MS_MAX && this.#isWriting) {
       limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / flightMs);
@@ -176,7 +180,7 @@ export class Pacer {
       this.show(next);
     }
     const active = reporters.filter(({ isOver }) => !isOver);
-    this.#carriers = active.flatMap(({ carriers }) => carriers);
+    this.#followedMessages = active.flatMap(({ followedMessages }) => followedMessages);
     this.#stopsUs = active.flatMap(({ stopsUs }) => stopsUs);
     const isMoving = this.fact !== undefined && MOVING.includes(this.fact.kind);
     this.#isWriting = isMoving && change.view.replicas.some(({ writing }) => writing);
@@ -188,7 +192,7 @@ export class Pacer {
     if (fact?.kind === "routine") {
       return Infinity;
     }
-    let awaited = this.#carriers;
+    let awaited = this.#followedMessages;
     if (fact?.kind === "caption" || fact?.kind === "opening") {
       // A caption may describe any message.
       awaited = flight.filter(({ held }) => !held);
@@ -221,6 +225,6 @@ function missing(fact: Fact): number {
   return Math.max(0, ...tallies.map(({ count, needed }) => needed - count));
 }
 
-function endUs({ view }: Carrier): number {
+function endUs({ view }: MessageInFlight): number {
   return view.lost_us ?? view.arrive_us;
 }

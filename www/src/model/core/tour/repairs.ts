@@ -4,20 +4,20 @@ import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import {
-  type Carrier,
   type Change,
   examplesIn,
   type FaultFact,
   isOutsider,
   leadersIn,
   Mentions,
+  type MessageInFlight,
 } from "./facts.js";
 
 /** Leaders that keep deposing each other may replace the entries of one replica again and again. */
 const REPLACEMENTS_MAX = 2;
 
 export class Repairs {
-  carriers: readonly Carrier[] = [];
+  followedMessages: readonly MessageInFlight[] = [];
   #mentions = new Mentions();
   /** The replicas that have returned and not caught up yet, each as it was before. */
   readonly #returned = new Map<number, ReplicaView>();
@@ -68,7 +68,7 @@ export class Repairs {
     const { view, notices, flight } = change;
     const facts = notices.flatMap((notice) => this.#logChange(notice, change));
     const [leader] = leadersIn(view);
-    this.carriers = [];
+    this.followedMessages = [];
     if (!leader) {
       return facts;
     }
@@ -88,7 +88,7 @@ export class Repairs {
       return [...facts, ...this.#arrivals(awaited, leader)];
     }
     // The messages of a deposed leader, and their rejections, repair nothing.
-    this.carriers = flight.filter(
+    this.followedMessages = flight.filter(
       ({ from, to, kind, term, held }) =>
         !held &&
         term === leader.term &&
@@ -96,8 +96,8 @@ export class Repairs {
           IS_REPLY[kind] ? from === id && to === leader.id : from === leader.id && to === id,
         ),
     );
-    const sent = this.carriers.find(({ kind }) => kind === "append_entries");
-    if (sent && this.#mentions.admits(["sends"])) {
+    const sent = this.followedMessages.find(({ kind }) => kind === "append_entries");
+    if (sent && this.#mentions.tryAdd(["sends"])) {
       facts.push({ kind: "sends", replica: sent.to, leader: leader.id });
     }
     return [...awaited.flatMap(({ id }) => this.#mismatch(id, change)), ...facts];
@@ -106,8 +106,8 @@ export class Repairs {
   #logChange({ what }: Notice, { before, view }: Change): FaultFact[] {
     if (
       "snapshot_installed" in what &&
-      this.#mentions.admits(["snapshot", what.snapshot_installed.replica]) &&
-      this.#mentions.admits(["snapshot"], examplesIn(view))
+      this.#mentions.tryAdd(["snapshot", what.snapshot_installed.replica]) &&
+      this.#mentions.tryAdd(["snapshot"], examplesIn(view))
     ) {
       return [{ kind: "snapshot", ...what.snapshot_installed }];
     }
@@ -158,15 +158,15 @@ export class Repairs {
 
   #mayReportLoss(replica: number, view: View): boolean {
     return (
-      this.#mentions.admits(["replaced", replica], REPLACEMENTS_MAX) &&
-      this.#mentions.admits(["replaced"], examplesIn(view))
+      this.#mentions.tryAdd(["replaced", replica], REPLACEMENTS_MAX) &&
+      this.#mentions.tryAdd(["replaced"], examplesIn(view))
     );
   }
 
   #mismatch(replica: number, { world, before }: Change): FaultFact[] {
     for (const { at_us, decision } of world.replica(replica, 0).decisions) {
       const check = at_us > before.now_us && "match" in decision ? decision.match : undefined;
-      if (check && check.decision !== "matched" && this.#mentions.admits(["mismatch"])) {
+      if (check && check.decision !== "matched" && this.#mentions.tryAdd(["mismatch"])) {
         return [{ kind: "mismatch", replica, leader: check.leader }];
       }
     }

@@ -4,11 +4,11 @@ import { actionIn } from "../../../base/text/events/journal.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import { USUAL_LATENCY_US } from "../speed.js";
 import {
-  type Carrier,
   type Change,
   isViable,
   leadersIn,
   Mentions,
+  type MessageInFlight,
   type Reporter,
   type RequestFact,
   type RequestStep,
@@ -42,7 +42,7 @@ const UNEVENTFUL: readonly RequestStep["kind"][] = [
 ];
 
 export class RequestReporter implements Reporter {
-  carriers: readonly Carrier[] = [];
+  followedMessages: readonly MessageInFlight[] = [];
   stopsUs: readonly number[] = [];
   isOver = false;
   /** True once the request has had to wait. */
@@ -64,7 +64,7 @@ export class RequestReporter implements Reporter {
   /** The leaders that have been found to lack a majority for the request. */
   readonly #stuck = new Set<number>();
   /** The latest message of this attempt that the network has lost. */
-  #lost: Carrier | undefined;
+  #lost: MessageInFlight | undefined;
   #isRoutine: boolean;
   /** True while a request from before the first election has not found the leader. */
   #isEarly = false;
@@ -90,7 +90,7 @@ export class RequestReporter implements Reporter {
       return [];
     }
     this.#noteAttempt(current, change);
-    const { hop, carriers } = this.#finder.locate(world, view, flight);
+    const { hop, followedMessages } = this.#finder.locate(world, view, flight);
     const decisions = this.#decisions(current, change);
     const orphans = hop ? [] : this.#orphans(change);
     const found = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
@@ -100,7 +100,9 @@ export class RequestReporter implements Reporter {
     const isWaiting = step !== undefined && WAITS.includes(step.kind);
     this.hasWaited ||= isWaiting;
     this.#noteLoss(change);
-    this.carriers = isWaiting ? [] : [...carriers, ...orphans].filter(({ held }) => !held);
+    this.followedMessages = isWaiting
+      ? []
+      : [...followedMessages, ...orphans].filter(({ held }) => !held);
     // A client that has left gets no answer, and does not retry.
     this.isOver = Boolean(away) && (isWaiting || decisions.length > 0);
     const isNews = step && (hop || !away) && this.#isNews(step, current, view);
@@ -110,7 +112,7 @@ export class RequestReporter implements Reporter {
       isViable(view, current.asked) &&
       steps.every(({ kind }) => UNEVENTFUL.includes(kind));
     if (this.#isRoutine) {
-      return this.#mentions.admits(["routine"]) ? [{ kind: "routine", operation }] : [];
+      return this.#mentions.tryAdd(["routine"]) ? [{ kind: "routine", operation }] : [];
     }
     return steps.map((fact) => ({ ...fact, operation }));
   }
@@ -119,7 +121,8 @@ export class RequestReporter implements Reporter {
     for (const { what } of notices) {
       // The loss at a cut link or a crashed replica is explained by that fault.
       if ("message_lost" in what && ["chance", "hand"].includes(what.message_lost.cause)) {
-        this.#lost = this.carriers.find(({ id }) => id === what.message_lost.message) ?? this.#lost;
+        this.#lost =
+          this.followedMessages.find(({ id }) => id === what.message_lost.message) ?? this.#lost;
       }
     }
   }
@@ -136,7 +139,7 @@ export class RequestReporter implements Reporter {
     if (!isCause || replica === undefined) {
       return [step];
     }
-    return this.#mentions.admits(["lost", attempts, leader])
+    return this.#mentions.tryAdd(["lost", attempts, leader])
       ? [{ kind: "lost", replica, leader }]
       : [];
   }
@@ -201,7 +204,7 @@ export class RequestReporter implements Reporter {
       this.#committed = index;
     }
     const read = this.#finder.readPermission(view);
-    if (read && this.#mentions.admits([read.kind, attempts])) {
+    if (read && this.#mentions.tryAdd([read.kind, attempts])) {
       facts.push(read);
     }
     // A request may be followed from its middle, and an earlier commit must not seem to occur now.
@@ -240,7 +243,7 @@ export class RequestReporter implements Reporter {
   }
 
   /** Returns the copies of the request that are in flight from a replica that has gone down. */
-  #orphans({ view, flight }: Change): Carrier[] {
+  #orphans({ view, flight }: Change): MessageInFlight[] {
     const { client, sequence } = this.#request;
     return flight.filter(
       ({ from, held, entries }) =>
@@ -258,10 +261,10 @@ export class RequestReporter implements Reporter {
   #isNews(step: RequestStep, { attempts }: RequestView, view: View): boolean {
     const { kind } = step;
     if (kind === "too_early") {
-      return this.#mentions.admits([kind]);
+      return this.#mentions.tryAdd([kind]);
     }
     if (kind === "keeps_asking") {
-      return this.#mentions.admits([kind, this.#attemptsBefore]);
+      return this.#mentions.tryAdd([kind, this.#attemptsBefore]);
     }
     if (kind === "unanswered" && this.#isRepetitive(attempts, view)) {
       return false;
@@ -270,7 +273,7 @@ export class RequestReporter implements Reporter {
     const isLasting = "index" in step || kind === "lacks_confirmations";
     const subject = isLasting ? [step.leader, "index" in step && step.index] : [attempts];
     const counts = "tallies" in step ? step.tallies.map(({ count }) => count) : [];
-    return this.#mentions.admits([kind, ...subject, ...counts]);
+    return this.#mentions.tryAdd([kind, ...subject, ...counts]);
   }
 }
 
@@ -283,7 +286,7 @@ function seeksLeader(step: RequestStep | undefined): boolean {
 function waitOf(
   { asked }: RequestView,
   view: View,
-  [orphan]: readonly Carrier[],
+  [orphan]: readonly MessageInFlight[],
 ): RequestStep | undefined {
   if (orphan) {
     return { kind: "still_travels", replica: orphan.from };

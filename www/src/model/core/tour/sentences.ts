@@ -17,7 +17,7 @@ import { joined, say, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
 import { isJoint } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import type { ElectionFact, Fact, Outlook, RequestFact } from "./facts.js";
+import type { Availability, ElectionFact, Fact, RequestFact } from "./facts.js";
 import { isMajority } from "./hops.js";
 
 /** A narrow line holds about this many words. */
@@ -48,14 +48,14 @@ export function factText(fact: Fact): string {
     case "members":
       return noticeText(fact.notice);
     case "unchanged":
-      return outlookText(fact.outlook);
+      return availabilityText(fact.availability);
     case "fault": {
-      const { actions, outlook } = fact;
+      const { actions, availability } = fact;
       const texts =
         actions.length > FAULTS_MAX
           ? [say(words.many_faults, { number: actions.length })]
           : actions.map((action) => actionText(action));
-      return joined("sentences", [...texts, outlookText(outlook)]);
+      return joined("sentences", [...texts, availabilityText(availability)]);
     }
     case "mismatch":
     case "sends":
@@ -123,17 +123,20 @@ export function captionParts(english: string): string[] {
   return partsOf(translated(english), NARROW_WORDS);
 }
 
-function outlookText(outlook: Outlook): string {
-  if (outlook.kind === "electing") {
-    return say(words.electing, { candidate: replicaName(outlook.candidate), term: outlook.term });
+function availabilityText(availability: Availability): string {
+  if (availability.kind === "electing") {
+    return say(words.electing, {
+      candidate: replicaName(availability.candidate),
+      term: availability.term,
+    });
   }
-  if (!("leader" in outlook)) {
-    return words[outlook.kind];
+  if (!("leader" in availability)) {
+    return words[availability.kind];
   }
-  const leader = replicaName(outlook.leader);
-  return "replicas" in outlook
-    ? say(words[outlook.kind], { leader, replicas: replicaNames(outlook.replicas) })
-    : say(words[outlook.kind], { leader });
+  const leader = replicaName(availability.leader);
+  return "replicas" in availability
+    ? say(words[availability.kind], { leader, replicas: replicaNames(availability.replicas) })
+    : say(words[availability.kind], { leader });
 }
 
 function electionText(fact: ElectionFact): string {
