@@ -1,41 +1,35 @@
-/**
- * The stage element. It owns the canvases, and handles pointer, touch and keyboard input, the
- * action menu and the selection.
- */
+/** The stage element. It owns the canvases, sizes them, and draws each frame. */
 
 import { html, nothing, type PropertyValues } from "lit";
 import stageWords from "../../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
-import { commandOf, spokenKeys } from "../../model/core/commands.js";
+import { spokenKeys } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
 import { harmAt } from "../../model/describe/frame-picture.js";
 import { pictureFor } from "../../model/describe/tour-picture.js";
-import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { Stage } from "../../picture/paint/stage.js";
 import { storeLines } from "../../picture/paint/world/store-box.js";
 import { harmText } from "../../picture/scene/harm.js";
 import { majoritiesText } from "../../picture/scene/majorities.js";
-import { type Subject, sameSubject } from "../../picture/scene/subject.js";
+import type { Subject } from "../../picture/scene/subject.js";
 import { clusterRoot } from "../ui/cluster-root.js";
-import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import type { Director } from "./director.js";
 import { entryItems } from "./entry-items.js";
 import { hoverText } from "./hover-text.js";
-import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
-import { LongPress } from "./long-press.js";
 import { StageMenu } from "./menu/stage-menu.js";
 import { PartitionPlace } from "./partition-place.js";
 import { expectedSize, placeholderScene } from "./placeholder.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
+import { StageInput } from "./stage-input.js";
 import { StoreRows } from "./store-rows.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
@@ -77,28 +71,23 @@ export class RaftStage extends Part {
   declare plain: boolean | undefined;
   declare director: Director | undefined;
   /** The subject under the pointer. */
-  declare private hovered: Subject | undefined;
+  declare hovered: Subject | undefined;
   /** The subject that has the keyboard focus. */
-  declare private pointed: Subject | undefined;
+  declare pointed: Subject | undefined;
   /** True once a frame has been drawn. Until then the stage shows a placeholder. */
   declare private drawn: boolean | undefined;
 
   #stage: Stage | undefined;
-  readonly #press = new LongPress();
+  readonly #input = new StageInput(
+    this,
+    () => this.#stage,
+    () => this.#canvas("front"),
+  );
   readonly #partition = new PartitionPlace();
   readonly #placePartition = () =>
     this.#stage && this.#partition.update(this.renderRoot, this.#stage);
   readonly #menu = new StageMenu(this);
   readonly #storeRows = new StoreRows(this, (id, closed) => this.#menu.listKeys(id, closed));
-  #swallowClick = false;
-  readonly #logDrag = new LogDrag({
-    stage: () => this.#stage,
-    logs: () => this.controller.logs,
-    onCanvas: (event) => this.#onCanvas(event),
-    capture: (pointer) => this.#canvas().setPointerCapture(pointer),
-  });
-  /** The last position of the mouse on the canvas. */
-  #pointer: { x: number; y: number } | undefined;
   readonly #resized = new ResizeObserver(() => {
     this.#stage?.resize();
     this.#fit();
@@ -126,7 +115,7 @@ export class RaftStage extends Part {
     this.#resized.disconnect();
     this.#forced.removeEventListener("change", this.#recolour);
     document.removeEventListener("pointerdown", this.#lookElsewhere, true);
-    this.#endPress();
+    this.#input.endPress();
   }
 
   override firstUpdated(): void {
@@ -239,7 +228,7 @@ export class RaftStage extends Part {
       ...look,
       // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
       focus:
-        (this.#isFocusVisible ? this.pointed : undefined) ??
+        (this.#input.isFocusVisible ? this.pointed : undefined) ??
         this.hovered ??
         state.opened ??
         state.inspected,
@@ -262,10 +251,7 @@ export class RaftStage extends Part {
         rowsAway: grid.rowsAway,
       };
     }
-    // Repeat the hit test, because messages move under a stationary pointer.
-    if (this.#pointer) {
-      this.#hover(this.#stage?.at(this.#pointer.x, this.#pointer.y));
-    }
+    this.#input.refreshHover();
   }
 
   override render() {
@@ -280,14 +266,14 @@ export class RaftStage extends Part {
       <canvas class="between" aria-hidden="true"></canvas>
       <canvas
         class="front"
-        @pointermove=${this.#point}
-        @pointerleave=${this.#leave}
-        @pointerdown=${this.#pressDown}
-        @pointerup=${this.#endPress}
-        @pointercancel=${this.#endPress}
-        @click=${this.#click}
-        @contextmenu=${this.#context}
-        @wheel=${(event: WheelEvent) => this.#logDrag.wheel(event)}
+        @pointermove=${this.#input.point}
+        @pointerleave=${this.#input.leave}
+        @pointerdown=${this.#input.pressDown}
+        @pointerup=${this.#input.endPress}
+        @pointercancel=${this.#input.endPress}
+        @click=${this.#input.click}
+        @contextmenu=${this.#input.context}
+        @wheel=${this.#input.wheel}
         aria-hidden="true"
       ></canvas>
       ${this.drawn ? nothing : html`<p class="placeholder" aria-hidden="true">${stageWords.loading}</p>`}
@@ -297,12 +283,12 @@ export class RaftStage extends Part {
         .playing=${playing}
         .selected=${selected}
         .place=${this.#place}
-        .open=${(subject: Subject) => frame && this.#turnTo(subject)}
-        .moved=${this.#movedTo}
+        .open=${(subject: Subject) => frame && this.#input.turnTo(subject)}
+        .moved=${this.#input.movedTo}
         .freeze=${this.#freeze}
         .entries=${this.#entries}
         .values=${this.#values}
-        @keydown=${this.#keydown}
+        @keydown=${this.#input.keydown}
       ></raft-stage-a11y>
       ${this.#storeRows.render(this.#stage?.zoom)}
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
@@ -353,39 +339,11 @@ export class RaftStage extends Part {
     return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
   };
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
-  #turnTo(subject: Subject): void {
-    if (subject.kind === "message" && this.controller.shown.isReplay) {
-      // The message has long arrived, so there is nothing to do to it.
-      this.controller.pause();
-    } else if (subject.kind === "replica" && this.controller.state.splitting) {
-      this.controller.toggle(subject.id);
-    } else if (subject.kind === "entry" || this.plain) {
-      this.controller.inspect(subject);
-    } else {
-      this.controller.openMenu(subject);
-    }
-  }
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {
     const { frame, run } = this.controller.state.shown;
     const { grid, scene } = this.#stage?.drawing ?? {};
     return frame && run && grid && scene ? entryItems(grid, scene, frame.view, run.details) : [];
-  };
-  get #isFocusVisible(): boolean {
-    const twin = this.pointed && this.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
-    return Boolean(twin?.querySelector(":focus-visible"));
-  }
-  /** True once the hint about the stage's keys has been shown. */
-  #keysHintShown = false;
-  readonly #movedTo = (subject: Subject | undefined) => {
-    // `pointed` tracks only the keyboard focus. The item under the mouse is tracked in `hovered`.
-    this.pointed = subject;
-    // Show the hint only for keyboard focus. The focus also returns here after a touch closes a
-    // menu.
-    if (subject && !this.plain && !this.#keysHintShown && this.#isFocusVisible) {
-      this.#keysHintShown = true;
-      this.controller.say(words.stage_keys);
-    }
   };
   /**
    * Handles a press anywhere on the page: clears the highlight of a name in the director's text, and
@@ -404,7 +362,7 @@ export class RaftStage extends Part {
    * Returns one of the stacked canvases. The back one holds static content, and the front one holds
    * moving content and receives pointer events.
    */
-  #canvas(which: "back" | "between" | "front" = "front"): HTMLCanvasElement {
+  #canvas(which: "back" | "between" | "front"): HTMLCanvasElement {
     return this.renderRoot.querySelector(`canvas.${which}`) as HTMLCanvasElement;
   }
 
@@ -438,112 +396,5 @@ export class RaftStage extends Part {
   /** Focuses the item on the stage that last had the focus. */
   override focus(): void {
     this.renderRoot.querySelector("raft-stage-a11y")?.focus();
-  }
-
-  #onCanvas(event: MouseEvent): { x: number; y: number } {
-    return pointOn(this.#canvas(), event);
-  }
-
-  #at(event: MouseEvent): Subject | undefined {
-    const { x, y } = this.#onCanvas(event);
-    return this.#stage?.at(x, y);
-  }
-
-  #hover(subject: Subject | undefined) {
-    if (!sameSubject(subject, this.hovered)) {
-      this.hovered = subject;
-      this.#canvas().style.cursor = subject ? "pointer" : "";
-    }
-  }
-
-  #point(event: PointerEvent) {
-    if (this.#press.hasLeft(event)) {
-      this.#endPress();
-    }
-    if (this.#logDrag.pull(event)) {
-      this.#swallowClick = true;
-      return;
-    }
-    if (event.pointerType !== "mouse") {
-      return;
-    }
-    this.#pointer = this.#onCanvas(event);
-    this.#hover(this.#stage?.at(this.#pointer.x, this.#pointer.y));
-  }
-
-  #leave() {
-    this.#pointer = undefined;
-    this.hovered = undefined;
-    this.#endPress();
-  }
-
-  /**
-   * Starts a drag or a long press. A long press selects a replica, because touch has no Shift key.
-   */
-  #pressDown(event: PointerEvent) {
-    this.#endPress();
-    const subject = this.#at(event);
-    this.#swallowClick = this.#logDrag.take(event);
-    if (event.pointerType === "mouse" || subject?.kind !== "replica" || this.plain) {
-      return;
-    }
-    const { id } = subject;
-    this.#press.begin(event, () => {
-      this.#swallowClick = true;
-      this.controller.toggle(id);
-    });
-  }
-
-  #endPress(event?: PointerEvent) {
-    this.#logDrag.letGo(event);
-    this.#press.end();
-  }
-
-  #click(event: MouseEvent) {
-    if (this.#swallowClick) {
-      this.#swallowClick = false;
-      return;
-    }
-    const subject = this.#at(event);
-    // A finger cannot hover, so a tap on an item highlights its names in the director's text.
-    this.director?.pointAt(this.drawing, subject);
-    if (!subject) {
-      this.controller.closeMenu();
-      this.controller.inspect(undefined);
-    } else if (subject.kind === "entry") {
-      this.controller.closeMenu();
-      this.controller.inspect(subject);
-      // A finger cannot hover, so a touch shows the entry's tooltip.
-      this.hovered = subject;
-    } else if (event.shiftKey && subject.kind === "replica" && !this.plain) {
-      this.controller.toggle(subject.id);
-    } else {
-      this.#turnTo(subject);
-    }
-  }
-
-  #context(event: MouseEvent) {
-    // Suppress the browser's menu. A long press also sends this event, but has already been
-    // handled.
-    event.preventDefault();
-    const subject = this.#at(event);
-    if (subject && !this.#swallowClick && event.button === 2) {
-      this.#turnTo(subject);
-    }
-  }
-
-  #keydown(event: KeyboardEvent) {
-    if (this.plain || hasModifier(event)) {
-      return;
-    }
-    const { controller, pointed } = this;
-    const command = commandOf(event.key, controller.state, pointed);
-    if (command) {
-      event.preventDefault();
-      command.run(controller, pointed);
-    } else if (event.key === PANELS_KEY) {
-      event.preventDefault();
-      switchFocus(this.getRootNode() as ShadowRoot);
-    }
   }
 }
