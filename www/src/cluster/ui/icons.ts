@@ -33,9 +33,6 @@ export const saveIcon = icon(
   "M11 3h2v9l3-3 1.4 1.4L12 15.8l-5.4-5.4L8 9l3 3zM4 17h2v2h12v-2h2v4H4z",
 );
 export const restartIcon = icon("M12 4a8 8 0 1 1-7.7 5.8l2 .6A6 6 0 1 0 12 6v3.5L6.5 5.2 12 1z");
-export const newSeedIcon = icon(
-  "M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2zm0 2v14h14V5zm3 1.7a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8zm4 3.9a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8zm4 3.9a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8z",
-);
 export const downIcon = icon("m7.4 8.6 4.6 4.6 4.6-4.6L18 10l-6 6-6-6z");
 export const ellipsisIcon = icon(
   "M5 10a2 2 0 1 0 0 4 2 2 0 0 0 0-4zm7 0a2 2 0 1 0 0 4 2 2 0 0 0 0-4zm7 0a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
