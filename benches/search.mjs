@@ -9,13 +9,15 @@
 // seeds that achieve this.
 
 import assert from "node:assert";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 
 import { DIST, launch, quantile, serve, traced } from "./browser.mjs";
 import { breakIt, opener, showTab } from "../www/tests/menus.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
-const OLDER_FLAWS = [...read("../tests/worlds/flaws/pins.md").matchAll(/^\| `(.+?)`/gm)].slice(0, 27);
+const FOLDER = "../src/sim/scenario/shipped/flaws";
+const FLAWS = readdirSync(new URL(FOLDER, import.meta.url)).map((file) => basename(file, ".json"));
 
 const { server, url } = await serve(DIST);
 const browser = await launch();
@@ -35,8 +37,8 @@ try {
 async function finds(seeds) {
   console.log(`${"flaw".padEnd(26)} found: median, longest (ms)      runs  actions as short`);
   const medians = [];
-  for (const [, name] of OLDER_FLAWS) {
-    const demonstration = JSON.parse(read(`../src/sim/scenario/shipped/flaws/${name}.json`));
+  for (const name of FLAWS) {
+    const demonstration = JSON.parse(read(`${FOLDER}/${name}.json`));
     const known = demonstration.actions.length;
     const runs = [];
     for (let seed = 1; seed <= seeds; seed += 1) {
