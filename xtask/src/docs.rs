@@ -19,6 +19,7 @@ const BESIDE_THE_BOOK: &[&str] = &[
     "README.md",
     "CONTRIBUTING.md",
     "docs/README.zh-Hans.md",
+    "src/README.md",
     "tests/README.md",
 ];
 

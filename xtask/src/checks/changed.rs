@@ -67,6 +67,7 @@ const PLACES: &[(&str, &[Input])] = {
             "tests/commands_and_files/notes/ignored.json",
             &[EmbedTests, NativeTests],
         ),
+        ("src/README.md", &[Manual]),
         ("tests/README.md", &[Manual]),
         // All other files have the kind of their folder.
         ("src/history/tests/", &[NativeTests]),
