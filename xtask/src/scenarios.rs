@@ -50,7 +50,7 @@ fn added_lines<'a>(before: &str, after: &'a str) -> Result<Vec<&'a str>, Failure
     if let Some(line) = before.lines().find(|line| lacks(after, line)) {
         return Err(Failure::new(
             format!("the pin `{line}` would change, which breaks links to that scenario"),
-            "see “A scenario” in docs/src/recipes.md",
+            "see “A change to a scenario” in docs/src/recipes.md",
         ));
     }
     Ok(after.lines().filter(|line| lacks(before, line)).collect())
