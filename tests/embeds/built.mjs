@@ -12,6 +12,19 @@ const LECTURE = readFileSync(new URL("built/lecture.md", import.meta.url), "utf8
 /** The claim is in line 6 of the file, and in line 3 of its block. */
 const WRONG = LECTURE.replace("S1 wins", "S1 is leader");
 const MARKUP = String.raw`Markup stays text: <b>x</b> & {{ 1 + 1 }} \input{x} 50% $y$.`;
+/** The marks' words make the logs higher than the lifelines beside them. */
+const MARKED = `~~~raft-story
+replicas: S1 S2 S3 S4 S5
+S1 wins
+put x=a at S1
+S1 sends to S3 S5
+mark entry 1 at S1 > the leader's own copy
+mark entry 1 at S3 S5 > two more make a majority
+> C<sub>old</sub> has the entry.
+~~~
+`;
+/** Starlight puts space between any two elements, and Bootstrap and Tailwind place subscripts themselves. */
+const OTHER_THEMES = "body * + * { margin-top: 1rem } sub { position: relative; bottom: -0.25em; line-height: 0 }";
 
 /** `tools` has the functions of `run.mjs`, and its folders `work` and `shipped`. */
 export async function buildsInMdBook(browser, tools) {
@@ -77,6 +90,8 @@ export async function buildsInPandoc(browser, tools, site, pandoc) {
     await steps(page, join(tools.work, "built-pandoc.png"));
     assert.equal(await page.getByRole("button", { name: "Take over" }).count(), 0, "the page has no light script");
   });
+  build(MARKED, "--output", "lecture.html");
+  await visit(site, browser, tools, keepsRowsLevel);
 }
 
 export async function buildsInVitePress(browser, tools) {
@@ -198,6 +213,21 @@ async function steps(page, screenshot) {
   const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
   assert.doesNotMatch(fetched, /raftarium|wasm/);
   if (screenshot) await page.screenshot({ path: screenshot });
+}
+
+/** Each log is level with its lifeline under the page's own style, and the rules of other themes move nothing. */
+async function keepsRowsLevel(page) {
+  const measure = () =>
+    page.locator("[data-started] .raft-current").evaluate((frame) => {
+      const { top, height } = frame.getBoundingClientRect();
+      const parts = [...frame.querySelectorAll(".raft-wide .beside svg")];
+      return { height: Math.round(height), tops: parts.map((part) => Math.round(part.getScreenCTM().f - top)) };
+    });
+  const before = await measure();
+  const [names, columns, logs] = before.tops;
+  assert.deepEqual([before.tops.length, names, columns], [3, logs, logs]);
+  await page.addStyleTag({ content: OTHER_THEMES });
+  assert.deepEqual(await measure(), before);
 }
 
 async function goesLive(page, serveLightScript) {

@@ -47,10 +47,11 @@ ${fitStyle}
   &[aria-busy] { cursor: progress; }
   &[data-live] > .raft-box { display: none; }
 
-  :where(div, span, p, code, button, details, summary, fieldset, legend) { all: revert; }
+  :where(div, span, p, code, em, strong, sub, sup, button, details, summary, fieldset, legend) { all: revert; }
   [hidden] { display: none; }
   summary::before, summary::after { display: none; }
-  svg { max-width: none; direction: ltr; }
+  /* Reverting all of an SVG's style would discard its attributes too. */
+  svg { max-width: none; margin: 0; direction: ltr; }
   :focus-visible { outline: 2px solid var(--_accent); outline-offset: 1px; }
   ${stepperStyle}
   ${controlsStyle}

@@ -12,8 +12,10 @@ export const stepperStyle = `
   .picture svg {
     display: block;
   }
+  /* Many themes give an SVG an automatic height. Stretching it would move the lifelines away from their logs. */
   .picture .band {
     display: flex;
+    align-items: start;
   }
   .picture .names {
     flex: none;
