@@ -14,6 +14,7 @@
 
 use super::arrows::labelled_arrow_of;
 use super::{asks_about, row};
+use crate::sim::view::MessageKind;
 use crate::story::performance::ReplicaState;
 use crate::story::{Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange};
 
@@ -37,9 +38,11 @@ pub(super) fn visible_part(
         visible.messages = event.messages.iter().map(labelled_arrow_of).collect();
     }
     for change in &event.changes {
-        visible
-            .changes
-            .push(without_commit(change, &shown[row(change)]));
+        let mut replica = without_commit(change, &shown[row(change)]);
+        if is_snapshot_transferred(step, change) {
+            replica.snapshot = change.snapshot;
+        }
+        visible.changes.push(replica);
     }
     visible
 }
@@ -58,4 +61,19 @@ fn without_commit(change: &ReplicaChange, shown: &ReplicaState) -> ReplicaChange
         snapshot: change.snapshot.min(shown.latest.snapshot),
         ..shown.no_change()
     }
+}
+
+/// True if the replica's snapshot is one that it installs in this step, or sends to a replica that does. The arrow
+/// reveals such a snapshot anyway, and would otherwise seem to copy entries.
+fn is_snapshot_transferred(step: &PerformedStep, replica: &ReplicaChange) -> bool {
+    step.events.iter().any(|event| {
+        event.messages.iter().any(|message| {
+            let is_installation = |change: &ReplicaChange| {
+                change.id == message.to && change.snapshot == replica.snapshot
+            };
+            message.kind == MessageKind::InstallSnapshot
+                && [message.from, message.to].contains(&replica.id)
+                && event.changes.iter().any(is_installation)
+        })
+    })
 }

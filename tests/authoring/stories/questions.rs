@@ -124,6 +124,29 @@ fn a_question_shows_what_decides_it_but_not_the_result() {
 }
 
 #[test]
+fn an_open_question_shows_a_snapshot_at_both_ends_of_its_arrow() {
+    for (lines, holders) in [
+        ("A snapshots; begin here; A -> C", 2),
+        ("A snapshots; A -> C", 2),
+        ("A snapshots; A -> B; B snapshots; A -> C", 2),
+        ("A snapshots; A -> C, lost", 0),
+    ] {
+        let story = played(&format!(
+            "replicas: A B C; A wins; put x=a at A; put y=b at A; A -> B; {lines}; ? C can win"
+        ));
+        let options = PictureOptions::default();
+        let screen = Painter::new(&story, &options, &Text::english).screen();
+        let open = screen.steps.into_iter().find_map(|step| step.unanswered);
+        let state = open.unwrap().step.description;
+        assert_eq!(
+            state.matches("snapshot").count(),
+            holders,
+            "{lines}: {state}"
+        );
+    }
+}
+
+#[test]
 fn a_file_has_the_answer_and_later_steps_only_on_request() {
     let text = "replicas: A B C; A wins; put x=1 at A; A -> B; ? entry 1 is committed > Is `x` safe?; A crashes; > Later";
     let (open, answered) = (
