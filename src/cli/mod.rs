@@ -89,7 +89,7 @@ enum Command {
     Linearizable(linearizable::Options),
     /// List the shipped scenarios.
     Scenarios,
-    /// Run the networks course's test files with the simulated Raft.
+    /// Run CS3700's or CS4730's test files with the simulated Raft.
     Course(course::Options),
     /// Grade the codes that students have handed in for an exercise.
     Grade(grade::Options),

@@ -74,7 +74,7 @@ const TOPICS: &[Topic] = &[
                 command: "raftarium judge --seed 7 --shrink -- ./my-node",
             },
             Example {
-                purpose: "Run the test files of the networks course",
+                purpose: "Run the test files of the networks course (CS3700 and CS4730)",
                 command: "raftarium judge --protocol course simple-1.json -- ./my-replica",
             },
         ],

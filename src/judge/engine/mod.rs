@@ -82,6 +82,7 @@ use crate::checks::answers::Repeats;
 use crate::checks::diagnosis;
 use crate::checks::recorder::GRACE_US;
 use crate::data::audience::Audience;
+use crate::data::audience::Setup;
 use crate::data::failure::{Cause, Kind, Problem, Symptom};
 use crate::data::run::{Clock, Failure};
 use crate::data::stage::{LOG_MAX, Stage};
@@ -311,6 +312,9 @@ impl Judge {
         diagnosis::mention_unsaved(&mut run, |node| self.nodes[node].keeps);
         crate::checks::traceback::mention(&mut run);
         workload::mention(&mut run);
+        if self.settings.setup == Setup::Program {
+            workload::mention_course(&mut run);
+        }
         if let Some(failure) = &mut run.failure {
             failure.audience = Audience {
                 setup: self.settings.setup,

@@ -1,10 +1,11 @@
-//! Recognises a node that was written for another of Maelstrom's workloads, such as `echo` or `broadcast`.
+//! Recognises a node that was written for another of Maelstrom's workloads, such as `echo` or `broadcast`, or for
+//! the networks course.
 
 use raftarium_sentence::sentence;
 use serde_json::Value as Json;
 
 use super::{Judge, Phase};
-use crate::data::failure::{Cause, Clue, Kind, Problem};
+use crate::data::failure::{Cause, Clue, Kind, Problem, Symptom};
 use crate::data::run::Run;
 use crate::{short, whole_number};
 
@@ -22,6 +23,8 @@ const UNKNOWN_WORDS: [&str; 6] = [
     "type",
 ];
 const RAFT_WORDS: [&str; 5] = ["lead", "follower", "candidate", "elect", "yet"];
+/// Words with which a usage message or a traceback refers to the command line.
+const ARGUMENT_WORDS: [&str; 6] = ["usage", "argument", "arguments", "args", "argv", "required"];
 
 impl Judge {
     /// Examines the refusal of a write while the judge waits for the cluster to begin serving. Fails the run
@@ -73,5 +76,35 @@ pub(super) fn mention(run: &mut Run) {
             .clues
             .insert(0, Clue::Fact(sentence!(no_handler, text = short(text))));
         failure.causes = vec![Cause::OtherWorkload];
+    }
+}
+
+/// Suggests the networks course's protocol if no replica has sent a message, and one has asked for a port as an argument.
+pub(super) fn mention_course(run: &mut Run) {
+    let Some(failure) = run.failure.as_mut().filter(|failure| failure.is_at_start) else {
+        return;
+    };
+    let asks_for_port = |text: &String| {
+        let text = text.to_lowercase();
+        let words: Vec<&str> = text.split(|letter: char| !letter.is_alphabetic()).collect();
+        words.contains(&"port") && ARGUMENT_WORDS.iter().any(|word| words.contains(word))
+    };
+    // A usage message on the standard output fails the run before the process ends.
+    let output = match failure.symptom.as_deref() {
+        Some(Symptom::Replica {
+            problem: Problem::NotAMessage { error },
+            ..
+        }) => Some(error),
+        _ => None,
+    };
+    let mut lines = run.lines.iter().map(|line| &line.text).chain(output);
+    let has_spoken = run
+        .messages
+        .iter()
+        .any(|message| message.from < run.nodes.len());
+    if !has_spoken && lines.any(asks_for_port) {
+        failure
+            .clues
+            .insert(0, Clue::Fact(sentence!(asks_for_port)));
     }
 }

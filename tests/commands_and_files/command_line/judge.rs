@@ -48,6 +48,21 @@ fn a_process_that_ends_is_told_with_its_last_words() {
 }
 
 #[test]
+fn a_program_that_asks_for_a_port_is_referred_to_the_course() {
+    for (print, is_referred) in [
+        ("'usage: 3700kvstore [-h] port id others' >&2", true),
+        ("'Usage: 4730kvstore <UDP_PORT> <ID>'", true),
+        ("'    port = int(sys.argv[1])' >&2", true),
+        ("'port 80 is in use' >&2", false),
+        ("'unsupported argument for import' >&2", false),
+    ] {
+        let script = format!("echo {print}; exit 2");
+        let said = wrong(&["--wait", "60"], &["sh", "-c", &script]);
+        assert_eq!(said.contains("--protocol course"), is_referred, "{said}");
+    }
+}
+
+#[test]
 fn a_crash_shows_its_error_above_a_long_trace() {
     for (head, frame, error) in [
         (

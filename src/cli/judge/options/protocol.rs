@@ -20,7 +20,8 @@ pub(in crate::cli::judge) struct TestFiles {
 pub(in crate::cli::judge) enum Protocol {
     /// Lines of JSON on the standard input and output, with the workload lin-kv.
     Maelstrom,
-    /// JSON over UDP. The program is started as `PROGRAM port id other-id…`.
+    /// JSON over UDP, as in the networks course (CS3700 and CS4730). The program is started as
+    /// `PROGRAM port id other-id…`.
     Course,
     /// A solution of the Raft lab of MIT 6.5840, in Go. The judge builds it, so no program is given.
     Mit,
