@@ -26,12 +26,19 @@ pub struct Rival {
 pub fn rivals(run: &Run) -> Option<[Rival; 2]> {
     let mut first_appends = BTreeMap::new();
     let mut leaders = BTreeMap::<u64, Rival>::new();
-    for append in appends(run) {
+    for Append {
+        rival: append,
+        names_itself,
+        is_unprompted,
+    } in appends(run)
+    {
         let first = *first_appends
             .entry((append.term, append.node))
             .or_insert(append);
-        // A reply may look like its request, but only a leader sends to several replicas.
-        if run.messages[first.message].to == run.messages[append.message].to {
+        // A reply may look like its request, but only a leader sends to several replicas. An old leader may not get
+        // that far, because a follower's assertion against a second leader ends the run.
+        let keeps_leading = names_itself && is_unprompted && append.won_term.is_some();
+        if !keeps_leading && run.messages[first.message].to == run.messages[append.message].to {
             continue;
         }
         match leaders.insert(append.term, append) {
@@ -44,6 +51,15 @@ pub fn rivals(run: &Run) -> Option<[Rival; 2]> {
     None
 }
 
+/// A message that looks like a leader's entries or heartbeat.
+struct Append {
+    rival: Rival,
+    /// True if its field `leader` names its sender.
+    names_itself: bool,
+    /// True if it can't be the reply to its receiver's entries or heartbeat.
+    is_unprompted: bool,
+}
+
 /// The facts that a replica's messages have shown so far.
 #[derive(Clone, Default)]
 struct Sender<'a> {
@@ -52,6 +68,8 @@ struct Sender<'a> {
     campaign: Option<u64>,
     /// True if it has sent entries or heartbeats in that term.
     has_won: bool,
+    /// The replicas that have sent it entries or heartbeats since that request.
+    heard_from: BTreeSet<usize>,
     /// The terms that it led, by the run's states.
     led_terms: BTreeSet<u64>,
     /// The types of message that it sent in such a term, or with itself as `leader`.
@@ -59,7 +77,7 @@ struct Sender<'a> {
 }
 
 /// Returns the entries and heartbeats that replicas sent as leaders, in order.
-fn appends(run: &Run) -> Vec<Rival> {
+fn appends(run: &Run) -> Vec<Append> {
     let mut senders = vec![Sender::default(); run.nodes.len()];
     for state in run.states.iter().filter(|state| state.role == Role::Leader) {
         senders[state.node].led_terms.insert(state.term);
@@ -72,6 +90,9 @@ fn appends(run: &Run) -> Vec<Rival> {
         }
         let body = Body::of(&message.text);
         let rpc = body.classify(&message.kind);
+        if rpc.kind == RpcKind::Append {
+            senders[message.to].heard_from.insert(message.from);
+        }
         let sender = &mut senders[message.from];
         // A term never falls, so a lower one is that of an entry, or of a message that is answered.
         let Some(term) = rpc.term.filter(|&term| term >= sender.term) else {
@@ -81,6 +102,7 @@ fn appends(run: &Run) -> Vec<Rival> {
         if rpc.kind == RpcKind::VoteRequest && sender.campaign != Some(term) {
             sender.campaign = Some(term);
             sender.has_won = false;
+            sender.heard_from.clear();
         } else if rpc.kind == RpcKind::Append {
             let names_itself = body.leader() == Some(run.name(message.from));
             if names_itself || sender.led_terms.contains(&term) {
@@ -90,20 +112,24 @@ fn appends(run: &Run) -> Vec<Rival> {
                 continue;
             }
             sender.has_won |= sender.campaign == Some(term);
-            let append = Rival {
+            let rival = Rival {
                 node: message.from,
                 term,
                 message: index,
                 won_term: sender.campaign.filter(|&won| sender.has_won && won < term),
             };
-            found.push((append, names_itself));
+            found.push(Append {
+                rival,
+                names_itself,
+                is_unprompted: !sender.heard_from.contains(&message.to),
+            });
         }
     }
     // A leader that fails to step down may name its successor. That shows only in a type that followers never send.
-    found.retain(|(append, names_itself)| {
-        *names_itself || !followers_types.contains(&run.messages[append.message].kind)
+    found.retain(|append| {
+        append.names_itself || !followers_types.contains(&run.messages[append.rival.message].kind)
     });
-    found.into_iter().map(|(append, _)| append).collect()
+    found
 }
 
 #[cfg(test)]
@@ -137,6 +163,12 @@ mod tests {
     }
 
     #[test]
+    fn one_append_to_a_follower_shows_a_leader_that_stays() {
+        let found = rivals_after("50 n1 n3 append term: 2, leader: n1");
+        assert_eq!(found, Some([(1, 2, Some(1)), (2, 2, None)]));
+    }
+
+    #[test]
     fn two_winners_are_found() {
         let second = "31 n1 all request_vote term: 2\n50 n1 all heartbeat term: 2, leader: n1";
         assert_eq!(rivals_after(second), Some([(1, 2, None), (2, 2, None)]));
@@ -149,6 +181,9 @@ mod tests {
             "50 n1 all append term: 1, leader: n1",
             // It replies with the request's type, before it updates `leader`.
             "50 n1 n2 append term: 2, leader: n1",
+            // It replies in that way to a leader whose term is over too.
+            "45 n3 all request_vote term: 3\n50 n1 n2 append term: 3, leader: n1\n\
+             55 n3 all append term: 3, leader: n3",
             // It asks all others for the entries that it lacks.
             "50 n1 all request_append term: 2, leader: n2",
             // All followers broadcast their replies.
