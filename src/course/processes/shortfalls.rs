@@ -169,7 +169,12 @@ impl Simulator {
             run.end_us,
             Cause::RequestsUnanswered,
         );
-        self.add_evidence(run, &mut warning, None, Some(group));
+        // A short outage is an ordinary election, unless it is short because a packet storm ended the run.
+        let is_storm = self.file.is_storm(self.tally.total_msgs);
+        let diagnosis = main_outage(run)
+            .filter(|outage| is_storm && outage.end == run.end_us)
+            .and_then(|outage| inferred::explain(run, outage.start, outage.end));
+        self.add_evidence(run, &mut warning, diagnosis, Some(group));
         Some(warning)
     }
 

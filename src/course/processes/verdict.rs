@@ -29,6 +29,8 @@ pub struct Verdict {
     pub outcome: Option<Outcome>,
     /// A note on the messages that the record omits, which only the reader of a report needs.
     pub omission: Option<String>,
+    /// True if the run ended early, at the file's limit on messages.
+    pub is_storm: bool,
 }
 
 impl Simulator {
@@ -72,6 +74,7 @@ impl Simulator {
             run,
             outcome,
             omission: self.omission(),
+            is_storm: self.file.is_storm(self.tally.total_msgs),
         }
     }
 
@@ -97,6 +100,7 @@ impl Simulator {
             run,
             outcome: None,
             omission: self.omission(),
+            is_storm: self.file.is_storm(self.tally.total_msgs),
         }
     }
 

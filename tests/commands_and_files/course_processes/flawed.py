@@ -43,6 +43,8 @@ while True:
     if time.time() >= due and leader == me:
         send("FFFF", "append_entries", term=term, entries=[])
         due = time.time() + 0.2
+    elif time.time() >= due and "one-election" in flaws and leader != "FFFF":
+        due = later()
     elif time.time() >= due:
         term, leader, votes, due = term + 1, "FFFF", {me}, later()
         send("FFFF", "request_vote", term=term)

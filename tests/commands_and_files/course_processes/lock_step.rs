@@ -231,6 +231,24 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
+    fn a_pass_that_a_storm_ends_early_says_so_and_names_the_missing_election() {
+        let file = json!({
+            "lifetime": 20, "replicas": 3, "requests": 300, "mix": 0, "max_packets": 3000,
+            "events": [{ "type": "kill_leader", "time": 7 }],
+        });
+        let mut command = judge("storm-pass", &[("storm", file)]);
+        command.args(["--lock-step", "--wait", "60", "--"]);
+        command.arg(format!("{HERE}/flawed.py"));
+        let parts = [
+            "Many requests were never answered",
+            "No election started",
+            "The file passes. A packet storm ended 1 passing run early.",
+        ];
+        says(command.env("FLAW", "one-election forwards"), 0, &parts);
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
     fn a_missing_handler_is_not_blamed_on_the_leaders_commits() {
         let parts = [
             "no replica ever reacted to a put",

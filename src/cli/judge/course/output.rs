@@ -94,12 +94,17 @@ fn verdict_sentence(files: &[FileResults]) -> String {
         .filter(|file| !file.failures.is_empty())
         .count();
     let undecided = all - passed - failed;
-    match all {
+    let verdict: String = match all {
         1 if passed == 1 => "The file passes.".into(),
         1 if failed == 1 => "The file does not pass.".into(),
         1 => "The file has no verdict.".into(),
         _ if undecided == 0 => format!("{passed} of {all} files pass."),
         _ => format!("{passed} of {all} files pass, and {undecided} got no verdict."),
+    };
+    match files.iter().map(|file| file.passed_storms).sum::<u64>() {
+        0 => verdict,
+        1 => format!("{verdict} A packet storm ended 1 passing run early."),
+        runs => format!("{verdict} Packet storms ended {runs} passing runs early."),
     }
 }
 

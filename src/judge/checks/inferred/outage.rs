@@ -10,7 +10,7 @@ use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
 use crate::checks::recorder::MESSAGES_MAX;
 use crate::data::failure::{Cause, Citation, Clue, Failure, Kind, Length};
-use crate::data::run::{FaultKind, Message, Role, Run, Step};
+use crate::data::run::{Fault, FaultKind, Message, Role, Run, Step};
 
 /// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
 const OUTAGE_US_MIN: u64 = 500_000;
@@ -145,10 +145,15 @@ pub fn with_majority_us(run: &Run, span_us: &Range<u64>) -> u64 {
 
 /// Returns the replicas that a fault other than random message loss affects during an interval.
 fn harmed_replicas(run: &Run, from_us: u64, until_us: u64) -> BTreeSet<usize> {
-    let active = run.faults.iter().filter(|fault| {
-        fault.kind != FaultKind::Loss && fault.from_us < until_us && from_us < fault.until_us
-    });
+    let active = active_faults(run, from_us, until_us);
     active.flat_map(|fault| fault.nodes.clone()).collect()
+}
+
+/// Returns the faults during an interval, without random message loss.
+fn active_faults(run: &Run, from_us: u64, until_us: u64) -> impl Iterator<Item = &Fault> {
+    run.faults.iter().filter(move |fault| {
+        fault.kind != FaultKind::Loss && fault.from_us < until_us && from_us < fault.until_us
+    })
 }
 
 /// Splits an interval wherever a fault other than random message loss begins or ends.
@@ -275,8 +280,9 @@ impl<'a> Outage<'a> {
             .messages
             .iter()
             .any(|it| it.rpc.kind == RpcKind::VoteReply);
-        let is_readable =
-            elections.unexplained <= run.nodes.len().pow(2) && (elections.len() > 0 || !has_votes);
+        let is_readable = (elections.unexplained <= run.nodes.len().pow(2)
+            || self.follows_lost_leader())
+            && (elections.len() > 0 || !has_votes);
         let never_named = self.never_named_a_leader();
         if !is_readable && !self.is_reported {
             if !never_named {
@@ -400,6 +406,34 @@ impl<'a> Outage<'a> {
             matches!(&*message.kind, "write" | "cas" | "put")
                 && message.sent_us >= reign.from_us.max(self.from_us)
                 && message.sent_us + OUTAGE_US_MIN <= reign.until_us
+        })
+    }
+
+    /// True if the replicas go on as the followers of a harmed leader: each message names it as `leader`, and has a type
+    /// and a term that followers used before the fault. Such messages show no successor, however many they are.
+    fn follows_lost_leader(&self) -> bool {
+        let run = self.run;
+        let habit = |message: &'a Message| {
+            let body = Body::of(&message.text);
+            (
+                &message.kind,
+                body.leader(),
+                body.classify(&message.kind).term,
+            )
+        };
+        let habits: BTreeSet<_> = self.messages.iter().map(|it| habit(it.message)).collect();
+        habits.into_iter().all(|present @ (kind, leader, _)| {
+            let mut faults = active_faults(run, self.from_us, self.until_us);
+            let is_leader = |&node: &usize| leader == Some(run.name(node));
+            let Some(fault) = faults.find(|fault| fault.nodes.iter().any(is_leader)) else {
+                return false;
+            };
+            run.messages.iter().any(|earlier| {
+                earlier.sent_us < fault.from_us
+                    && earlier.kind == *kind
+                    && !is_leader(&earlier.from)
+                    && habit(earlier) == present
+            })
         })
     }
 

@@ -299,3 +299,22 @@ fn a_silent_winner_is_not_said_to_have_lost() {
     read(&mut reported);
     assert_eq!(reported.failure.unwrap().causes, [VotesNotCounted]);
 }
+
+#[test]
+fn unreadable_messages_hide_no_election_if_followers_sent_the_same_before() {
+    let before = "1 n2 n3 x leader: FFFF\n5 n1 n2 y leader: n1\n9 n2 n3 z term: 1, leader: n1";
+    for (message, is_blamed) in [
+        ("z term: 1, leader: n1", true),
+        ("z term: 2, leader: n1", false),
+        ("x leader: FFFF", false),
+        ("x leader: n1", false),
+        ("y leader: n1", false),
+    ] {
+        let round = ["@000", "@001", "@002"].map(|ms| format!("{ms} n2 n3 {message}"));
+        let mut run = silent(before, &round.join("\n"));
+        run.fault(FaultKind::Kill, vec![0], 500_000..5_000_000, None);
+        read(&mut run);
+        let failure = run.failure.unwrap();
+        assert_eq!(failure.may_be(Cause::NoElection), is_blamed, "{message}");
+    }
+}

@@ -40,6 +40,8 @@ pub(super) struct FileResults {
     pub(super) graded: FileRuns,
     /// The number of seeds that have been run.
     pub(super) finished_runs: u64,
+    /// The number of runs that passed, although a packet storm ended them early.
+    pub(super) passed_storms: u64,
 
     pub(super) warnings: Vec<Failing>,
     pub(super) failures: Vec<Failing>,
@@ -61,6 +63,7 @@ impl FileResults {
             path,
             graded,
             finished_runs: 0,
+            passed_storms: 0,
             warnings: Vec::new(),
             failures: Vec::new(),
             undecided: BTreeMap::new(),
@@ -96,6 +99,9 @@ impl FileResults {
             self.graded.outcomes.push(grades);
         }
         self.count(seed, &run);
+        if verdict.is_storm && matches!(Severity::of(&run), Severity::Passed | Severity::Warning) {
+            self.passed_storms += 1;
+        }
         if options.twice {
             self.repetitions.remember_first(&run);
         }
