@@ -1,8 +1,9 @@
-//! The options of `judge`, and the command line that repeats a run.
+//! Parses and checks the options of `judge`, and turns them into the settings of a run.
 //!
-//! Both directions belong together: an option that changes a run must also appear in the printed command, and commands
-//! that earlier versions printed must still give the same run.
+//! An option that changes a run must also appear in the command that `commands` prints, and commands that earlier
+//! versions printed must still give the same run.
 
+mod commands;
 mod protocol;
 mod stage;
 
@@ -19,7 +20,7 @@ use raftarium::judge::stages::named::{Test, lab};
 use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
-use super::program::{quoted, setup};
+use super::program::setup;
 use crate::cli::output::Force;
 use crate::cli::{CliError, SEED_MAX, number_in, seeds, work};
 pub(super) use protocol::Protocol;
@@ -384,19 +385,6 @@ impl Options {
         Ok(())
     }
 
-    /// Returns the name of a stage, or that of its part in MIT's lab.
-    pub(super) fn name_of(&self, stage: Stage) -> String {
-        self.adapter
-            .as_ref()
-            .and_then(|adapter| adapter.part(stage))
-            .unwrap_or_else(|| stage.name().into())
-    }
-
-    /// True if a command for the same clock needs `--lock-step`.
-    pub(super) fn names_lock_step(&self) -> bool {
-        self.lock_step && self.adapter.is_none()
-    }
-
     /// Returns the first given option that MIT's lab has only in virtual time.
     pub(super) fn needs_virtual_time(&self) -> Option<&'static str> {
         first_given(&[
@@ -419,14 +407,6 @@ impl Options {
             Flag::new("--latency", self.latency.is_some()),
             Flag::new("--interval", self.interval.is_some()),
         ])
-    }
-
-    /// Returns the end of a command that judges the same code: `--` and the program, or the adapter's arguments.
-    pub(super) fn subject(&self) -> String {
-        match &self.adapter {
-            Some(adapter) => adapter.arguments(),
-            None => format!("-- {}", quoted(&self.program)),
-        }
     }
 
     fn usual(&self, seed: u64, stretch: u64) -> Settings {
@@ -463,51 +443,6 @@ impl Options {
             |name: &str| Kind::from_str(name, false).is_ok_and(|kind| kinds.contains(&kind));
         Allowed::by_name(|name| is_listed(name) || all.contains(&name))
     }
-
-    /// Returns the command that repeats a run with these settings. It lists the kinds of fault, unless they are
-    /// those of a stage.
-    pub(super) fn again(&self, settings: &Settings) -> String {
-        if let Some(test) = settings.test {
-            let given = [
-                ("--stretch", self.stretch),
-                ("--wait", self.wait),
-                ("--first-node", self.first_node.map(|it| it as u64)),
-            ];
-            let given: Vec<String> = given
-                .iter()
-                .filter_map(|&(name, value)| Some(format!("{name} {} ", value?)))
-                .collect();
-            return format!(
-                "raftarium judge --test {} {}{}",
-                test.name,
-                given.concat(),
-                self.subject()
-            );
-        }
-        let mut words = vec![format!("raftarium judge --seed {}", settings.seed)];
-        words.extend(
-            self.stage
-                .map(|stage| format!("--stage {}", self.name_of(stage))),
-        );
-        words.extend(self.names_lock_step().then(|| "--lock-step".into()));
-        words.extend(self.strict.then(|| "--strict".into()));
-        if settings.stretch > 1 || self.stretch.is_some() {
-            words.push(format!("--stretch {}", settings.stretch));
-        }
-        let usual = self.usual(settings.seed, settings.stretch);
-        let lists_faults = self.stage.is_none() || settings.allowed != usual.allowed;
-        let usual = written(&usual);
-        words.extend(
-            written(settings)
-                .into_iter()
-                .filter(|it| !usual.contains(it)),
-        );
-        words.extend(lists_faults.then(|| match &settings.allowed.names()[..] {
-            [] => "--faults none".into(),
-            names => format!("--faults {}", names.join(",")),
-        }));
-        format!("{} {}", words.join(" "), self.subject())
-    }
 }
 
 /// An option of the command line, and whether the user gave it.
@@ -526,37 +461,6 @@ impl Flag {
 fn first_given(options: &[Flag]) -> Option<&'static str> {
     let mut options = options.iter();
     options.find_map(|flag| flag.is_given.then_some(flag.name))
-}
-
-/// Returns the command-line options for these settings, except for the seed, the stage, the stretch and the
-/// kinds of fault.
-fn written(settings: &Settings) -> [String; 11] {
-    let only: Vec<String> = settings
-        .only
-        .iter()
-        .flatten()
-        .map(usize::to_string)
-        .collect();
-    [
-        format!("--nodes {}", settings.nodes),
-        format!("--first-node {}", settings.first_node),
-        format!("--clients {}", settings.clients),
-        format!("--keys {}", settings.keys),
-        format!("--think {}", settings.think_us / 1_000),
-        format!("--time {}", settings.time_us / SECOND_US),
-        format!("--wait {}", settings.wait_us / SECOND_US),
-        format!("--latency {}", settings.latency_us / 1_000),
-        settings.interval_us.map_or_else(String::new, |us| {
-            format!("--interval {}", Duration::from_micros(us).as_secs_f64())
-        }),
-        match (settings.required.failover, settings.required.durability) {
-            (false, false) => String::new(),
-            (true, false) => "--require failover".into(),
-            (false, true) => "--require durability".into(),
-            (true, true) => "--require all".into(),
-        },
-        format!("--only {}", only.join(",")),
-    ]
 }
 
 /// Reads the length of an interval between faults.
