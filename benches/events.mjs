@@ -34,7 +34,7 @@ function natively({ scenario, seconds }) {
   return JSON.parse(execFileSync("cargo", command, { cwd: root, encoding: "utf8" }));
 }
 
-/** Runs in the page, and drives the core as the page does at its higher speeds. @type {(load: Load) => Promise<Measurement>} */
+/** Runs in the page, and drives the simulator as the page does at its higher speeds. @type {(load: Load) => Promise<Measurement>} */
 async function inPage({ scenario, seconds }) {
   const core = await import(location.href);
   await core.default();
@@ -50,7 +50,7 @@ async function inPage({ scenario, seconds }) {
 const browser = await launch();
 const servers = [];
 
-/** Returns a function that measures the player in this folder, or the core of a build without one. */
+/** Returns a function that measures the player in this folder, or the full module of a build without one. */
 async function inChromium(/** @type {string} */ folder) {
   const { server, url } = await serve(folder);
   servers.push(server);

@@ -22,7 +22,7 @@ export async function putCoreAndExample(folder) {
 
 /**
  * @param {string} folder
- * @param {boolean} isSplit False to use the core for the store too, as `cargo xtask serve` builds no other module.
+ * @param {boolean} isSplit False to use the full module for the store too, as `cargo xtask serve` builds no other module.
  */
 async function putFiles(folder, isSplit) {
   await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
@@ -60,7 +60,7 @@ function serveExample({ url = "" }, response, next) {
       return;
     case "/examples/store/":
     case "/examples/store/index.html":
-      // Nothing is bundled here, so the import map gets the source, which runs on the core.
+      // Nothing is bundled here, so the import map gets the source, which runs on the full module.
       return send(
         "text/html",
         read("index.html").replace("../../raftarium-node.js", "/src/app/embed/node.ts"),

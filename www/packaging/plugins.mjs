@@ -5,14 +5,14 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
-/** The virtual module that holds the bytes of the core. */
+/** The virtual module that holds the bytes of the full module. */
 const PACKED = "virtual:raftarium-core";
 /** The virtual module that holds the judge and the interpreter. Only the full page imports it. */
 const JUDGE = "virtual:raftarium-judge";
 const INTERPRETER = "@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm";
 
 /**
- * Returns a plugin that embeds the core in the script, so that no separate file is fetched. The
+ * Returns a plugin that embeds the full module in the script, so that no separate file is fetched. The
  * core is compressed with xz, which is a fifth smaller than the formats that browsers decompress
  * natively.
  *

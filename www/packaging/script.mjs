@@ -42,7 +42,7 @@ export async function script(entry, file, format, plugins, into) {
       outDir: into,
       emptyOutDir: false,
       copyPublicDir: false,
-      // Never let Vite inline the core, because it would not compress it.
+      // Never let Vite inline the full module, because it would not compress it.
       assetsInlineLimit: 0,
       lib: { entry: join(www, entry), formats: [format], fileName: () => file, name: "raftarium" },
       rolldownOptions: {
@@ -54,7 +54,7 @@ export async function script(entry, file, format, plugins, into) {
   });
 }
 
-/** Bundles `raftarium.js`, which holds all code and the core, into the folder `into`. */
+/** Bundles `raftarium.js`, which holds all code and the full module, into the folder `into`. */
 export function standaloneScript(/** @type {string} */ into) {
   return script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], into);
 }

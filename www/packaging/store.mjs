@@ -29,7 +29,7 @@ export async function putOtherStoreEntries(folder) {
   await script("packaging/node-inside.ts", "raftarium-node.inline.js", "es", inside, folder);
 }
 
-/** Returns a plugin that puts the store's module in place of the core. @returns {import("vite").Plugin} */
+/** Returns a plugin that puts the store's module in place of the full module. @returns {import("vite").Plugin} */
 function storeAlone() {
   return {
     name: "raftarium:store-alone",

@@ -1,4 +1,4 @@
-/** Replaces `src/base/wasm/wasm-source.ts` in the builds that carry the core inside, as xz in base64. */
+/** Replaces `src/base/wasm/wasm-source.ts` in the builds that carry the full module inside, as xz in base64. */
 import packed from "virtual:raftarium-core";
 import { XzReadableStream } from "xz-decompress";
 

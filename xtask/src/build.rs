@@ -24,7 +24,7 @@ pub(crate) fn site() -> Outcome {
     Ok(())
 }
 
-/// Builds only `www/dist/raftarium.js`, which needs no module but the core.
+/// Builds only `www/dist/raftarium.js`, which needs only the full module.
 pub(crate) fn script() -> Outcome {
     setup::node_packages()?;
     compile(&[&CORE], &SHIPPED)?;
@@ -75,7 +75,7 @@ pub(crate) fn development_wasm() -> Outcome {
     make(&QUICK)
 }
 
-/// Builds only the core of those modules, and marks the judge as unfinished, since it may be out of date.
+/// Builds only the full module, and marks the judge as unfinished, since it may be out of date.
 pub(crate) fn development_core() -> Outcome {
     compile(&[&CORE], &QUICK)?;
     let _ = fs::remove_file(fingerprint_file(&JUDGE));
@@ -102,25 +102,25 @@ const JUDGE: Module = Module {
     name: "judge",
 };
 
-/// The part of the core that plays clusters and lessons.
+/// The part of the full module that plays clusters and lessons.
 const PLAYER: Module = Module {
     package: "raftarium-wasm-player",
     name: "player",
 };
 
-/// The part of the core that performs and draws stories.
+/// The part of the full module that performs and draws stories.
 const STORIES: Module = Module {
     package: "raftarium-wasm-stories",
     name: "stories",
 };
 
-/// The part of the core that reads and answers tables of logs.
+/// The part of the full module that reads and answers tables of logs.
 const TABLES: Module = Module {
     package: "raftarium-wasm-tables",
     name: "tables",
 };
 
-/// The part of the core that `raftarium/node` needs: the store alone.
+/// The part of the full module that `raftarium/node` needs: the store alone.
 const NODE: Module = Module {
     package: "raftarium-wasm-node",
     name: "raftarium-node",
@@ -178,7 +178,7 @@ fn make(build: &Build) -> Outcome {
     thread::scope(|scope| {
         let core = scope.spawn(|| finish(&CORE, build));
         finish(&JUDGE, build)?;
-        // The light modules compile the root crate again, with other features. `serve` uses the core in their place.
+        // The light modules compile the root crate again, with other features. `serve` uses the full module in their place.
         if build.is_shipped {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
             let modules = [&PLAYER, &STORIES, &TABLES, &NODE, &NOTES, &JUDGE];
@@ -193,7 +193,7 @@ fn make(build: &Build) -> Outcome {
     })
 }
 
-/// Returns the command that compiles the shipped core.
+/// Returns the command that compiles the shipped full module.
 pub(crate) fn shipped_core() -> Result<Command, Failure> {
     compile_command(&[&CORE, &JUDGE], &SHIPPED)
 }
@@ -276,7 +276,7 @@ fn bind(module: &Module, build: &Build, raw: &Path, package: &Path) -> Outcome {
             .remove_name_section(build.is_shipped && !module.draws_pages())
             // The generated script looks for the module beside itself, as with the `wasm-bindgen` program.
             .omit_default_module_path(false)
-            // Lets the page reset the core after a trap, whatever state the trap left.
+            // Lets the page reset the full module after a trap, whatever state the trap left.
             .reset_state_function(module.draws_pages())
             .generate(package)
     });
@@ -315,7 +315,7 @@ fn same_paths() -> Result<String, Failure> {
     ))
 }
 
-/// Writes an xz-compressed copy beside the core, for the scripts that embed the core.
+/// Writes an xz-compressed copy beside the full module, for the scripts that embed it.
 pub(crate) fn pack_core(build: &Build) -> Outcome {
     step(&format!("compressing www/pkg/{}_bg.wasm", CORE.name));
     let preset = if build.is_shipped { "9" } else { "0" };

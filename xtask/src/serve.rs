@@ -23,7 +23,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     }
     programs::require(&[&NODE, &NPM])?;
     let packages = thread::spawn(setup::node_packages);
-    // A cluster needs only the core, so the judge's module is built while the page is already served.
+    // A cluster needs only the full module, so the judge's module is built while the page is already served.
     let core = build::development_core();
     core.and(packages.join().expect("it returns its failure"))?;
     thread::spawn(keep_modules_current);

@@ -1,5 +1,5 @@
-//! The wasm module of `raftarium/node`: the store without the simulator. It is compiled from the core's own sources,
-//! so its nodes and the core's exchange messages and disks.
+//! The wasm module of `raftarium/node`: the store without the simulator. It is compiled from the full module's own sources,
+//! so its nodes and the full module's exchange messages and disks.
 
 #![cfg(target_family = "wasm")]
 

@@ -1,5 +1,5 @@
 //! Reads and answers tables of logs, without the simulator. This file is a wasm module of its own, and also part of
-//! the core. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
+//! the full module. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
 #![cfg(target_family = "wasm")]
 
@@ -67,7 +67,7 @@ pub fn answer_figure(text: &str) -> Result<JsValue, JsValue> {
 }
 
 // The form of `raftarium_sentence::Text`. The linker keeps a declaration only beside code that it needs, and the
-// core includes this file too.
+// full module includes this file too.
 #[wasm_bindgen(typescript_custom_section)]
 const TEXT: &str = r#"
 /** Text as keys and arguments, for Raftarium's own page. Its form and its keys may change. */
