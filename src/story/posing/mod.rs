@@ -78,8 +78,9 @@ fn open_step(step: &PerformedStep, replicas_before: Vec<ReplicaState>) -> Perfor
 /// Returns the events of the open step. `shown` holds the replicas as the reader knows them.
 fn visible_events(step: &PerformedStep, mut shown: Vec<ReplicaState>) -> Vec<PerformedEvent> {
     let mut events: Vec<PerformedEvent> = Vec::new();
+    let transferred = replication::transferred_snapshots(step);
     for event in &step.events {
-        let mut visible = visible_part(step, event, &shown);
+        let mut visible = visible_part(step, event, &shown, &transferred);
         for change in &visible.changes {
             shown[row(change)].apply(change);
         }
@@ -101,11 +102,12 @@ fn visible_part(
     step: &PerformedStep,
     event: &PerformedEvent,
     shown: &[ReplicaState],
+    transferred: &replication::Snapshots,
 ) -> PerformedEvent {
     let mut visible = if shows_only_causes(step) {
         causes::visible_part(event, shown)
     } else {
-        replication::visible_part(step, event, shown)
+        replication::visible_part(step, event, shown, transferred)
     };
     visible.line = event.line;
     // Even an empty change would show that the event has an effect.

@@ -12,17 +12,23 @@
 //! `shown` holds the replicas as the reader has last seen them. A `ReplicaChange` gives a replica's new values, so a
 //! field is hidden by repeating its old value. `no_change()` repeats all of them.
 
+use std::collections::BTreeSet;
+
 use super::arrows::labelled_arrow_of;
 use super::{asks_about, row};
 use crate::sim::view::MessageKind;
 use crate::story::performance::ReplicaState;
 use crate::story::{Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange};
 
+/// Pairs of a replica's id and the last index of its snapshot.
+pub(super) type Snapshots = BTreeSet<(u16, u64)>;
+
 /// Returns the messages, roles and logs of an event, from which a reader can work out the commits.
 pub(super) fn visible_part(
     step: &PerformedStep,
     event: &PerformedEvent,
     shown: &[ReplicaState],
+    transferred: &Snapshots,
 ) -> PerformedEvent {
     let mut visible = PerformedEvent::default();
     if let Origin::Cause { remarks } = &event.origin {
@@ -39,7 +45,7 @@ pub(super) fn visible_part(
     }
     for change in &event.changes {
         let mut replica = without_commit(change, &shown[row(change)]);
-        if is_snapshot_transferred(step, change) {
+        if transferred.contains(&(change.id, change.snapshot)) {
             replica.snapshot = change.snapshot;
         }
         visible.changes.push(replica);
@@ -63,17 +69,18 @@ fn without_commit(change: &ReplicaChange, shown: &ReplicaState) -> ReplicaChange
     }
 }
 
-/// True if the replica's snapshot is one that it installs in this step, or sends to a replica that does. The arrow
-/// reveals such a snapshot anyway, and would otherwise seem to copy entries.
-fn is_snapshot_transferred(step: &PerformedStep, replica: &ReplicaChange) -> bool {
-    step.events.iter().any(|event| {
-        event.messages.iter().any(|message| {
-            let is_installation = |change: &ReplicaChange| {
-                change.id == message.to && change.snapshot == replica.snapshot
-            };
-            message.kind == MessageKind::InstallSnapshot
-                && [message.from, message.to].contains(&replica.id)
-                && event.changes.iter().any(is_installation)
-        })
-    })
+/// Returns the snapshots that are installed in a step, at their senders and their receivers. They hint at a commit,
+/// but without them `InstallSnapshot` would seem to copy entries.
+pub(super) fn transferred_snapshots(step: &PerformedStep) -> Snapshots {
+    let mut snapshots = Snapshots::new();
+    for event in &step.events {
+        for message in &event.messages {
+            if message.kind == MessageKind::InstallSnapshot
+                && let Some(receiver) = event.changes.iter().find(|it| it.id == message.to)
+            {
+                snapshots.extend([message.from, message.to].map(|id| (id, receiver.snapshot)));
+            }
+        }
+    }
+    snapshots
 }
