@@ -162,18 +162,22 @@ impl Simulator {
         if group.count < UNANSWERED_MIN || group.count * 100 < all * UNANSWERED_PERCENT_MIN {
             return None;
         }
-        let figures = format!("{} of {all} requests got no `ok`", places.len());
+        // A short outage is an ordinary election, unless it is short because a packet storm ended the run.
+        let is_storm = self.file.is_storm(self.tally.total_msgs);
+        let diagnosis = main_outage(run)
+            .filter(|outage| is_storm && outage.end == run.end_us)
+            .and_then(|outage| inferred::explain(run, outage.start, outage.end));
+        let mut figures = format!("{} of {all} requests got no `ok`", places.len());
+        if diagnosis.as_ref().is_some_and(Diagnosis::lacks_leader) {
+            figures +=
+                ". A packet storm ended the run, so a long election timeout may not have expired";
+        }
         let mut warning = problem(
             Criterion::AllAnswers,
             figures,
             run.end_us,
             Cause::RequestsUnanswered,
         );
-        // A short outage is an ordinary election, unless it is short because a packet storm ended the run.
-        let is_storm = self.file.is_storm(self.tally.total_msgs);
-        let diagnosis = main_outage(run)
-            .filter(|outage| is_storm && outage.end == run.end_us)
-            .and_then(|outage| inferred::explain(run, outage.start, outage.end));
         self.add_evidence(run, &mut warning, diagnosis, Some(group));
         Some(warning)
     }

@@ -241,6 +241,7 @@ mod with_python {
         command.arg(format!("{HERE}/flawed.py"));
         let parts = [
             "Many requests were never answered",
+            "A packet storm ended the run, so",
             "No election started",
             "The file passes. A packet storm ended 1 passing run early.",
         ];
