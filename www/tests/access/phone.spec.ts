@@ -62,9 +62,9 @@ test.describe("by touch", () => {
     // Four states: the start, with a button to heal links, with a broken rule, and after the
     // violation.
     for (const [scenario, us, told] of [
-      ["leader-crash", 500_000, ".top .line"],
-      ["diverging-log", 1_500_000, ".top .line"],
-      ["commits-older-term", 700_000, ".top .line"],
+      ["leader-crash", 500_000, ".top > .line"],
+      ["diverging-log", 1_500_000, ".top > .line"],
+      ["commits-older-term", 700_000, ".top > .line"],
       ["commits-older-term", undefined, ".banner"],
     ] as const) {
       const cluster = await openPage(page, `?scenario=${scenario}`);
@@ -93,7 +93,7 @@ test.describe("by touch", () => {
     const heights = [];
     for (const us of [1_015_000, 900_000]) {
       await goTo(first, us);
-      heights.push((await boxOf(first.locator(".top .line"))).height);
+      heights.push((await boxOf(first.locator(".top > .line"))).height);
     }
     expect(heights[1]).toBeCloseTo(heights[0] ?? 0, -1);
     // Touch users are not shown keyboard shortcuts.
