@@ -118,11 +118,11 @@ async function showReport(page) {
   return page;
 }
 
-/** Returns the frames of a put, the leader's crash and a get, at the laboratory's own pace. */
+/** Returns the frames of a put, the leader's crash and a get, as a first visit shows them. */
 async function filmFailover(page) {
   await page.setViewportSize({ width: 1120, height: 720 });
   await page.clock.install();
-  await page.goto(`${url}#laboratory`);
+  await page.goto(url);
   await goTo(page, 500_000);
   // From here on, the page's time passes only between screenshots.
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
@@ -151,6 +151,10 @@ async function filmFailover(page) {
   await crash.click();
   await page.mouse.move(0, 0);
   await filmTour();
+  // The new leader's no-op spreads first, so that its messages do not mix with those of the get.
+  for (let ms = 0; ms < REST_MS; ms += FRAME_MS) {
+    await shoot(FRAME_MS);
+  }
   await form.getByRole("button", { name: /^Get/ }).click();
   await filmTour();
   return frames;
