@@ -9,7 +9,7 @@ use super::simulation::Simulation;
 use super::values::{branch_id, events_at_once, give, js_number, small, take, whole};
 use crate::sim::notice::Notice;
 use crate::sim::scenario::Scenario;
-use crate::sim::{Branches, Overview, Recording, SeekProgress, SeekRequest};
+use crate::sim::{Branches, Moment, Overview, Recording, SeekProgress, SeekRequest};
 
 #[wasm_bindgen]
 impl Simulation {
@@ -84,6 +84,15 @@ impl Simulation {
         self.timeline
             .note_difference(branch, at_us)
             .map_err(refused)
+    }
+
+    /// Returns the moment up to which `overview` and `marks` know the displayed branch.
+    ///
+    /// @internal
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = summarisedUntil)]
+    pub fn summarised_until(&self) -> Result<Ts<Moment>, JsValue> {
+        give(&self.timeline.summarised_until())
     }
 
     /// Summarizes a branch, including its ancestors, between two times in microseconds. The span is divided

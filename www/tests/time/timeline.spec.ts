@@ -1,6 +1,7 @@
 /** Tests moving in time: the scrubber, branches, persistent marks, and comparing two branches. */
 
 import type { Locator } from "@playwright/test";
+import { BAND, SCRUBBER_HEIGHT } from "../../src/cluster/timeline/paint.js";
 import { bucketsOf } from "../../src/picture/canvas/time-scale.js";
 import { violations } from "../access/axe.js";
 import { afterTimers, call, expect, goTo, openPage, replica, view } from "../cluster.js";
@@ -169,6 +170,38 @@ test("however near one looks, what was committed has no gaps", async ({ sharedPa
       return { wide: bars.length > width / 2, gaps: bars.filter((green) => !green).length };
     });
   await expect.poll(committed).toEqual({ wide: true, gaps: 0 });
+});
+
+test("a link from its start draws its terms as far as it has played", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=first-election");
+  await goTo(cluster, 900_000);
+  await goToEvent(cluster, 0);
+  await call(cluster, (element) => {
+    element.setAttribute("link", `#${element.controller.sharing.address()?.fragment}`);
+  });
+  // The slider spans one second, and its empty band is grey.
+  const hasTerms = () =>
+    cluster.locator("raft-scrubber canvas").evaluate(
+      (canvas: HTMLCanvasElement, row) =>
+        [0.3, 0.8].map((share) => {
+          const pixel = canvas
+            .getContext("2d")
+            ?.getImageData(share * canvas.width, row * canvas.height, 1, 1);
+          const [red = 0, , blue = 0] = pixel?.data ?? [];
+          return blue > red + 40;
+        }),
+      (BAND + 2) / SCRUBBER_HEIGHT,
+    );
+  await expect.poll(hasTerms).toEqual([false, false]);
+  await call(cluster, async (element) => {
+    element.speed = 0.25;
+    element.play();
+    while ((element.snapshot?.view.now_us ?? 0) < 400_000) {
+      await new Promise(requestAnimationFrame);
+    }
+    element.pause();
+  });
+  await expect.poll(hasTerms).toEqual([true, false]);
 });
 
 test("what flashes up stays while paused, and comes back with its moment", async ({

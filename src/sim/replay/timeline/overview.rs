@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::present::Timeline;
 use crate::replay::chronicle::{Bucket, includes};
 use crate::replay::error::TimelineError;
-use crate::replay::moment::MarkKind;
+use crate::replay::moment::{MarkKind, Moment};
 use crate::replay::tree::BranchId;
 use crate::view::trace::{Notice, TraceEvent};
 
@@ -28,6 +28,19 @@ pub struct Overview {
 }
 
 impl Timeline {
+    /// Returns the moment up to which the displayed branch has summaries. A loaded recording knows its end
+    /// before it has been replayed that far.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn summarised_until(&self) -> Moment {
+        let mut parts = self.now.line.parts().iter();
+        let unfinished =
+            parts.find(|part| self.tree.get(part.branch).seen.events < part.until.events);
+        self.tree
+            .get(unfinished.map_or(self.shown(), |part| part.branch))
+            .seen
+    }
+
     /// Summarises the history of a branch, including the part that it shares with its ancestors, in intervals
     /// of equal length. Intervals that have not been run yet have no counts, and repeat the last known state.
     ///

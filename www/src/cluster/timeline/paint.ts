@@ -33,7 +33,7 @@ const PIN_ROOM = 13;
 export interface ScrubberPicture {
   readonly overview: Overview | undefined;
   readonly marks: readonly Notice[];
-  /** The furthest moment of the branch. */
+  /** The time up to which the overview knows the branch. */
   readonly endUs: number;
   /** The time at which the branch leaves its parent, or `undefined` for the first branch. */
   readonly leftUs: number | undefined;

@@ -289,14 +289,14 @@ export class RaftScrubber extends Part {
     }
     const span = this.#span();
     const viewport = [branches.shown, span.from_us, span.to_us, width].join();
-    const { endUs } = this.controller.time;
+    // A run from a link knows its end from the start, but its terms only as far as it has been replayed.
+    const { at_us: endUs = 0, events } = run.look((world) => world.summarisedUntil()) ?? {};
     const shown = branches.branches.find(({ id }) => id === branches.shown);
     // Build a key that changes whenever the overview may change. It includes the number of events,
-    // because an action during a pause adds an event but no time. It includes the seek state,
-    // because a run opened from a link knows its end before it has been replayed that far.
-    const known = `${viewport} ${endUs} ${shown?.end.events} ${seeking === undefined}`;
+    // because an action during a pause adds an event but no time.
+    const known = `${viewport} ${endUs} ${events}`;
     const nowMs = performance.now();
-    const due = !playing || nowMs - this.#seenMs >= RENEWED_MS;
+    const due = !(playing || seeking) || nowMs - this.#seenMs >= RENEWED_MS;
     if (this.#seen === known || (this.#seen.startsWith(`${viewport} `) && !due)) {
       return;
     }
