@@ -6,6 +6,7 @@ export * from "./core-exports.js";
 
 /** Loads the WebAssembly core from `bytes`, or by default from the file beside this script. */
 export async function ready(bytes?: SyncInitInput): Promise<void> {
-  const wasm = bytes ?? (await readFile(new URL("./raftarium_bg.wasm", import.meta.url)));
+  const wasm =
+    bytes ?? (await readFile(new URL(/* @vite-ignore */ "./raftarium_bg.wasm", import.meta.url)));
   await init({ module_or_path: wasm });
 }
