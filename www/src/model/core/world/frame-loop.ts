@@ -90,7 +90,7 @@ export class FrameLoop {
   /** Runs the next event of any kind immediately. */
   step(): Due {
     this.#pace.changed();
-    this.#seeking = false;
+    this.#abandonSeek();
     const dueUs = this.#run.enter((world) => world.dueAt());
     const due = dueUs === undefined ? Due.None : this.#run.enter((world) => proceed(world, dueUs));
     if (dueUs !== undefined && due !== Due.None) {
@@ -106,8 +106,8 @@ export class FrameLoop {
    */
   resync(): void {
     this.#pace.changed();
-    this.#seeking = false;
     this.#clockUs = this.#run.now.at_us;
+    this.#abandonSeek();
     this.redraw();
   }
 
@@ -143,7 +143,6 @@ export class FrameLoop {
     if (this.#seeking) {
       this.#run.cancelSeek();
       this.resync();
-      this.jumped();
     }
   }
 
@@ -226,6 +225,14 @@ export class FrameLoop {
     const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
     this.#lastMs = nowMs;
     return elapsedMs;
+  }
+
+  /** Reports that a seek in progress has ended where it is, as any change to the world makes it do. */
+  #abandonSeek(): void {
+    if (this.#seeking) {
+      this.#seeking = false;
+      this.jumped();
+    }
   }
 
   /** Updates the clock and the display with the progress of a seek. */
