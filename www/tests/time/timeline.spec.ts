@@ -1,6 +1,7 @@
 /** Tests moving in time: the scrubber, branches, persistent marks, and comparing two branches. */
 
 import type { Locator } from "@playwright/test";
+import { suggestedCaptions } from "../../src/cluster/captions/moments.js";
 import { BAND, SCRUBBER_HEIGHT } from "../../src/cluster/timeline/paint.js";
 import { bucketsOf } from "../../src/picture/canvas/time-scale.js";
 import { violations } from "../access/axe.js";
@@ -202,6 +203,32 @@ test("a link from its start draws its terms as far as it has played", async ({ p
     element.pause();
   });
   await expect.poll(hasTerms).toEqual([true, false]);
+});
+
+test("a link that has not been played suggests captions for its leaders, also on a branch", ({
+  lab,
+}) => {
+  lab.open("first-election", 800_000);
+  lab.goTo(500_000);
+  lab.choose(lab.view.leader ?? 0, "Crash");
+  lab.goTo(2_000_000);
+  lab.goTo(0);
+  lab.reload();
+  expect(lab.simulation.summarisedUntil().events).toBe(0);
+  const { run } = lab.controller;
+  const captions = run ? suggestedCaptions(run) : [];
+  expect(captions.filter(({ key }) => key.includes("leader_elected"))).toHaveLength(2);
+});
+
+test("an action ends a seek that is in progress", ({ lab }) => {
+  const { controller } = lab;
+  // A slow computer needs several frames for the seek.
+  let readings = 0;
+  Object.assign(controller.run?.clock ?? {}, { nowMs: () => 1000 * readings++ });
+  controller.time.seek({ to: { time_us: 60_000_000 } });
+  expect(controller.state.seeking).toBeDefined();
+  lab.apply({ crash: { replica: 1 } });
+  expect(controller.state.seeking).toBeUndefined();
 });
 
 test("what flashes up stays while paused, and comes back with its moment", async ({

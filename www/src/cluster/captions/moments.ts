@@ -20,8 +20,10 @@ export interface Caption {
   readonly text: string;
 }
 
-/** Suggests captions for the start, the actions, the new leaders and the end of the shown branch, which has reached `endUs`. */
-export function suggestedCaptions(run: RunningWorld, endUs: number): Caption[] {
+/** Suggests captions for the start, the actions, the new leaders and the end of the shown branch. */
+export function suggestedCaptions(run: RunningWorld): Caption[] {
+  // A link's elections are known only as far as it has been played.
+  const endUs = run.enter((world) => world.summarisedUntil().at_us);
   const recording = run.enter((world) => world.recording());
   const done = recording.interventions ?? [];
   const wantedUs = (done.at(-1)?.at_us ?? 0) + AFTERMATH_US;

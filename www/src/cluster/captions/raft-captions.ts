@@ -70,9 +70,9 @@ class RaftCaptions extends Part {
   ];
 
   override willUpdate(changed: PropertyValues): void {
-    const { run, time } = this.controller;
+    const { run } = this.controller;
     if (changed.has("run") && run) {
-      this.#suggested = suggestedCaptions(run, time.endUs);
+      this.#suggested = suggestedCaptions(run);
     }
   }
 
