@@ -13,7 +13,7 @@ const INTERPRETER = "@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.
 
 /**
  * Returns a plugin that embeds the full module in the script, so that no separate file is fetched. The
- * core is compressed with xz, which is a fifth smaller than the formats that browsers decompress
+ * module is compressed with xz, which is a fifth smaller than the formats that browsers decompress
  * natively.
  *
  * @returns {import("vite").Plugin}
