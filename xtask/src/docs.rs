@@ -23,10 +23,11 @@ const BESIDE_THE_BOOK: &[&str] = &[
     "tests/README.md",
 ];
 
-/// Checks the manual and builds it into `www/dist/docs`.
+/// Builds the manual into `www/dist/docs`. It is not checked, because a public copy of the source lacks
+/// `tests/mit`, which the manual names.
 pub(crate) fn book() -> Outcome {
     build::step("building the manual, and the program that draws its figures");
-    run(&mut commands()?)
+    run(&mut mdbook()?)
 }
 
 /// Regenerates the pictures in `docs/src/pictures`.
@@ -43,6 +44,10 @@ pub(crate) fn pictures() -> Outcome {
 /// Checks the manual, and returns the command that builds it.
 pub(crate) fn commands() -> Result<Command, Failure> {
     check()?;
+    mdbook()
+}
+
+fn mdbook() -> Result<Command, Failure> {
     tools::MDBOOK.provide()?;
     let mut mdbook = command("mdbook");
     mdbook.args(["build", "docs"]);
@@ -58,7 +63,8 @@ pub(crate) fn commands() -> Result<Command, Failure> {
     Ok(mdbook)
 }
 
-fn check() -> Outcome {
+/// Checks the links, the redirects and the file names in the manual.
+pub(crate) fn check() -> Outcome {
     let pages = root().join("docs/src");
     let mut files = files_below(&pages);
     files.retain(|file| has_extension(file, "md"));

@@ -166,7 +166,7 @@ fn run(command: Option<Command>) -> Outcome {
             );
             Ok(())
         }
-        Some(Command::Docs) => docs::book(),
+        Some(Command::Docs) => docs::check().and_then(|()| docs::book()),
         Some(Command::Pictures) => docs::pictures(),
         Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),
         Some(Command::Promises) => promises::add(),
