@@ -59,12 +59,14 @@ test.describe("by touch", () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
   test("the stage, play and the narration are in sight together", async ({ sharedPage: page }) => {
+    // The headline takes the narrator's place when there is nothing to tell.
+    const sentence = ".top > .line > :is(raft-now[tells], raft-situation):visible";
     // Four states: the start, with a button to heal links, with a broken rule, and after the
     // violation.
     for (const [scenario, us, told] of [
-      ["leader-crash", 500_000, ".top > .line"],
-      ["diverging-log", 1_500_000, ".top > .line"],
-      ["commits-older-term", 700_000, ".top > .line"],
+      ["leader-crash", 500_000, sentence],
+      ["diverging-log", 1_500_000, sentence],
+      ["commits-older-term", 700_000, sentence],
       ["commits-older-term", undefined, ".banner"],
     ] as const) {
       const cluster = await openPage(page, `?scenario=${scenario}`);
