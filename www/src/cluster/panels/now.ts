@@ -92,6 +92,7 @@ export class RaftNow extends Part {
         font-size: var(--_aside-size, inherit);
       }
       p.offer {
+        display: var(--_invitation, var(--_offer, flex));
         color: var(--_muted);
         font-weight: 600;
       }
