@@ -43,6 +43,9 @@ export const formStyle = css`
     flex: none;
     max-width: min(9rem, 20cqi);
     padding-inline: 0.875rem;
+  }
+  /* “Put” keeps its width when it is no longer stressed. */
+  button.verb {
     font-weight: 650;
   }
   .verb span,

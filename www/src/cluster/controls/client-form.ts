@@ -43,7 +43,7 @@ export class RaftClientForm extends Part {
     unsent: { state: true },
     refusal: { state: true },
   };
-  static override readonly draws = ["playing", "run", "frame", "line"] as const;
+  static override readonly draws = ["playing", "run", "frame", "line", "hasRequested"] as const;
   static override styles = [shared, menuStyle, formStyle];
   /** True if the stage is shown, without which a request cannot be replayed. */
   declare hasStage: boolean;
@@ -126,7 +126,7 @@ export class RaftClientForm extends Part {
         autocomplete="off" autocapitalize="off" spellcheck="false"
         @input=${this.#valueTyped} @keydown=${onEnter(put)} />
       <div class="verbs">
-        <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+        <button class="verb ${this.controller.stressesPut ? "primary" : ""}" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
         <button class="verb" aria-label=${get} title=${words.get_about} data-short=${words.get_short} @click=${() => this.send({ get: { key } })}>
           <span>${get}</span>
         </button>

@@ -16,7 +16,7 @@ export class RaftTransport extends Part {
     width: { attribute: false },
     hasSwitch: { attribute: false },
   };
-  static override readonly draws = ["shown", "playing", "panel"] as const;
+  static override readonly draws = ["shown", "playing", "panel", "hasRequested"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
   /** True to offer “Start again”. */
@@ -46,6 +46,7 @@ export class RaftTransport extends Part {
       }
       .play {
         min-width: 6rem;
+        font-weight: 600;
       }
       .undo {
         padding: 0 0.5rem;
@@ -93,7 +94,7 @@ export class RaftTransport extends Part {
       commandButton(command, controller, { icon, named: false });
     const play = commandButton(COMMANDS.play, controller, {
       icon: playing ? pauseIcon : playIcon,
-      kind: "play primary",
+      kind: controller.stressesPut ? "play" : "play primary",
     });
     const restart = this.restarts
       ? commandButton(RESTART_FIGURE, controller, {

@@ -136,6 +136,11 @@ export class Controller extends Store {
     return this.#live.frame;
   }
 
+  /** True on our own site until the user's first request. “Put” is then the stressed button, and not “Play”. @internal */
+  get stressesPut(): boolean {
+    return this.fillsWindow && !this.state.hasRequested;
+  }
+
   // --- time ---
 
   get playing(): boolean {

@@ -84,7 +84,8 @@ export class Requests {
 
   /** Sends the request of the user's form. Resolves when the form has nothing more to wait for, and rejects like `ask`. */
   async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
-    const { actions } = this.#uses;
+    const { store, actions } = this.#uses;
+    store.set({ hasRequested: true });
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
       return undefined;
     }
@@ -234,7 +235,8 @@ export class Requests {
    * because a retry could append a second entry, or bring back one that was overwritten.
    */
   #requestAt(replica: number, put?: Operation): void {
-    const { actions, time } = this.#uses;
+    const { store, actions, time } = this.#uses;
+    store.set({ hasRequested: true });
     actions.withWorld((run) => {
       const branch = run.call("branches").shown;
       const { clients, workload } = run.call("view");

@@ -100,6 +100,8 @@ export interface State extends TimeState, OldFields {
   readonly journal: readonly JournalLine[];
   /** The notice with which the user's latest request ended, up to the shown moment. @internal */
   readonly ending?: Notice | undefined;
+  /** True once the user has sent a request with the form or a menu, in any run. @internal */
+  readonly hasRequested?: boolean;
   /** The narrator's line. @internal */
   readonly line?: Line | undefined;
   /** The text of the live region. @internal */
