@@ -191,7 +191,7 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
   expect(why(4)).not.toContain("applied");
   read(lab, undefined, 20);
   expect(after(lab, { restart: { replica: 2 } }, "caught_up")).toMatch(
-    /^fault (mismatch )?sends caught_up$/,
+    /^fault empty_store (mismatch )?sends caught_up$/,
   );
 
   lab.goTo(510_000);

@@ -2,8 +2,10 @@
 import type { Simulation, TraceEvent } from "../../pkg/raftarium.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import type { Fact } from "../../src/model/core/tour/facts.js";
+import type { Line } from "../../src/model/core/tour/line.js";
 import { factText } from "../../src/model/core/tour/sentences.js";
 import { endOf } from "../../src/picture/scene/scene.js";
+import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect } from "../cluster.js";
 import type { Laboratory } from "./model.js";
 
@@ -96,13 +98,28 @@ function expectTimeToRead(reading: Reading | undefined, speed: number, trail: st
   );
 }
 
-/** Checks the fact in the line. Call this in the frame in which it appears. */
+/** Checks the fact in the line, and its marks. Call this in the frame in which it appears. */
 export function expectTrueFact({ controller }: Laboratory, trail: string): void {
-  const fact = controller.state.line?.fact;
+  const { line } = controller.state;
   const world = controller.shown.run?.simulation;
-  if (fact && world) {
-    expect(isTrue(fact, world), `${trail} ${JSON.stringify(fact)}`).toBeTruthy();
+  if (line?.fact && world) {
+    expect(isTrue(line.fact, world), `${trail} ${JSON.stringify(line.fact)}`).toBeTruthy();
+    expect(unmarkedIn(line), `${trail} ${line.text}`).toEqual([]);
   }
+}
+
+/** Returns the replicas and the entries that a generated sentence names, but the picture does not mark. */
+function unmarkedIn({ fact, text, names }: Line): string[] {
+  if (fact?.kind === "caption") {
+    return [];
+  }
+  const marks = new Spotlight(names);
+  const replicas = [...text.matchAll(/\bR(\d+)/g)].filter(([, id]) => !marks.names(Number(id)));
+  // A deleted entry has left the picture.
+  const entries = [...text.matchAll(/\bentry\s(\d+)/g)].filter(
+    ([, index]) => fact?.kind !== "deleted" && !marks.cells().includes(Number(index)),
+  );
+  return [...replicas, ...entries].map(([name]) => name);
 }
 
 /** Judges a fact by the logs, the disks and the journal. All replicas must be voters. */
@@ -267,6 +284,10 @@ function isTrue(fact: Fact, world: Simulation): unknown {
         );
     case "no_op":
       return world.logCommands(fact.leader, fact.index, 1)[0] === "no-op";
+    case "heartbeats":
+      return readMessages(world.messages(), Infinity).some(
+        ({ kind, from }) => kind === "heartbeat" && from === fact.leader,
+      );
     case "commit_spreads":
       return ids.some((id) => runs(id) && at(id).commit_index < at(fact.leader).commit_index);
     case "empty_store":

@@ -7,7 +7,6 @@ import type {
   Operation,
   ReplicaView,
   Simulation,
-  StepSubject,
   View,
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
@@ -104,7 +103,8 @@ export type FaultFact =
 
 export type Note =
   | { kind: "no_op"; leader: number; index: number }
-  | { kind: "commit_spreads"; leader: number }
+  | { kind: "heartbeats"; leader: number }
+  | { kind: "commit_spreads"; leader: number; index: number }
   | { kind: "empty_store"; replica: number };
 
 export type MessageInFlight = Omit<InFlight, "entries"> & MessageDetail;
@@ -127,28 +127,6 @@ export interface Reporter {
   /** The virtual times at which a new fact may arise, besides the arrivals of those messages. */
   readonly stopsUs: readonly number[];
   readonly isOver: boolean;
-}
-
-/** Returns the replicas and the entries that a fact is about. */
-export function subjectsOf(fact: Fact): StepSubject[] {
-  // A field has the same meaning in every fact and action that has it.
-  const parts: object[] = fact.kind === "fault" ? fact.actions.flatMap(Object.values) : [fact];
-  const numbers = (...fields: string[]): number[] =>
-    fields.flatMap((name) => parts.flatMap((it) => Reflect.get(it, name))).filter(Number.isInteger);
-  const ids = numbers(
-    "replica",
-    "replicas",
-    "leader",
-    "candidate",
-    "candidates",
-    "voter",
-    "voters",
-  );
-  const indices = fact.kind === "deleted" ? [] : numbers("index", "first");
-  return [
-    ...ids.map((replica) => ({ replica })),
-    ...ids.slice(0, 1).flatMap((replica) => indices.map((index) => ({ cell: { replica, index } }))),
-  ];
 }
 
 export function awaitsFirstElection({ replicas }: View): boolean {
@@ -174,6 +152,15 @@ export function isViable(view: View, id: number | undefined): boolean {
   const replica = view.replicas[(id ?? 0) - 1];
   return (
     replica?.status === "running" && !isOutsider(view, replica.id) && reachesMajority(view, replica)
+  );
+}
+
+/** True if two replicas run, and messages pass between them in both directions. */
+export function areLinked({ replicas, cuts, clogs }: View, one: number, other: number): boolean {
+  const ends = [one, other];
+  return (
+    ends.every((id) => replicas[id - 1]?.status === "running") &&
+    ![...cuts, ...clogs].some(({ from, to }) => ends.includes(from) && ends.includes(to))
   );
 }
 

@@ -12,7 +12,8 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
-import { awaitsFirstElection, type Fact, subjectsOf } from "./facts.js";
+import { awaitsFirstElection, type Fact } from "./facts.js";
+import { marksOf } from "./kinds.js";
 import type { LiveTour } from "./live.js";
 import type { Replay } from "./replay.js";
 import { factText, outcomeText } from "./sentences.js";
@@ -52,7 +53,7 @@ export function lineOf(
   const fact = (replay ?? tour)?.pacer.fact;
   if (fact && (replay || tour?.waits)) {
     const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
-    return { kind, text: factText(fact), names: subjectsOf(fact), fact };
+    return { kind, text: factText(fact), names: marksOf(fact), fact };
   }
   if (replay) {
     return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };

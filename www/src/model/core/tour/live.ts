@@ -15,25 +15,17 @@ import { captionsAt } from "../time/narration.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
-import { type Fact, isViable } from "./facts.js";
+import { type Fact, isViable, type Reporter } from "./facts.js";
 import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
-import { notesAfter, type Topics } from "./notes.js";
+import { KINDS } from "./kinds.js";
+import { NoteReporter, notesAfter, type Topics } from "./notes.js";
 import { isRecount, Pacer } from "./pacer.js";
 import { RequestReporter } from "./request.js";
 import type { TourRoom } from "./tour.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
-/** Usually nothing follows these facts, so there is nothing to skip once they are read. */
-const FINAL: readonly (Fact["kind"] | undefined)[] = [
-  "elected",
-  "outdated_leader",
-  "caught_up",
-  "missed_nothing",
-  "no_op",
-  "commit_spreads",
-];
 
 /** A fact that a tour has shown, and its moment. */
 export interface Told {
@@ -63,6 +55,7 @@ export class LiveTour implements Flow {
   #captions: CaptionReporter | undefined;
   #faults: FaultReporter | undefined;
   #request: RequestReporter | undefined;
+  #note: NoteReporter | undefined;
   /** The topic that the request explains. */
   #topic = "";
   #hasBegun = false;
@@ -137,13 +130,14 @@ export class LiveTour implements Flow {
     this.#run.enter((world) =>
       this.#advance(world, view, this.#hasBegun ? notices : noticesAtStart(world, notices)),
     );
-    const isFree = !this.#request && pacer.isRead;
+    const isFree = !this.#request && !this.#note && pacer.isRead;
     this.isDormant =
       isFree &&
       pacer.isUpToDate &&
       this.#captions?.isOver !== false &&
       this.#faults?.isOver !== false;
-    this.waits = !this.isDormant && !pacer.isIdle && !(isFree && FINAL.includes(pacer.fact?.kind));
+    const hasEnded = isFree && pacer.fact && KINDS[pacer.fact.kind].endsStory;
+    this.waits = !this.isDormant && !pacer.isIdle && !hasEnded;
     if (pacer.fact && pacer.fact !== fact) {
       this.#record(pacer.fact, view);
     }
@@ -165,22 +159,39 @@ export class LiveTour implements Flow {
     this.#chooseRequest(view, notices);
     this.#chooseFaults(view, notices);
     this.#hasBegun = true;
-    const reporters = [this.#captions, this.#faults, this.#request].flatMap((it) => it ?? []);
-    pacer.observe(world, view, notices, reporters);
+    // A note must not delay an answer, and an action may have made it untrue.
+    if (this.#request || notices.some(actionIn)) {
+      this.#note = undefined;
+    }
+    pacer.observe(world, view, notices, this.#reporters);
     if (this.#request?.isOver) {
       this.#topics.add(this.#topic, view.events);
       this.#request = undefined;
     }
-    // A note must not delay an answer.
-    if (pacer.fact && pacer.isRead && !this.#request) {
-      const notes = this.#faults ? notesAfter(pacer.fact, world, view) : [];
-      const note = notes.find(({ kind }) => !this.#topics.has(kind));
-      if (note) {
-        this.#topics.add(note.kind, view.events);
-        pacer.show(note);
-      } else if ("operation" in pacer.fact) {
-        pacer.dismiss();
-      }
+    if (pacer.isRead && !this.#request && (!this.#note?.isPending || pacer.isIdle)) {
+      this.#chooseNote(world, view);
+    }
+  }
+
+  get #reporters(): Reporter[] {
+    return [this.#captions, this.#faults, this.#request, this.#note].flatMap((it) => it ?? []);
+  }
+
+  /** Adds a note to the sentence that has been read, if one fits and is new. */
+  #chooseNote(world: Simulation, view: View): void {
+    const { pacer } = this;
+    const notes = pacer.fact && this.#faults ? notesAfter(pacer.fact, world, view) : [];
+    const note = notes.find(({ kind }) => !this.#topics.has(kind));
+    const hadNote = this.#note !== undefined;
+    this.#note = note && new NoteReporter(note);
+    if (note) {
+      this.#topics.add(note.kind, view.events);
+    } else if (pacer.fact && "operation" in pacer.fact) {
+      pacer.dismiss();
+    }
+    if (note || hadNote) {
+      pacer.interrupt();
+      pacer.observe(world, view, [], this.#reporters);
     }
   }
 

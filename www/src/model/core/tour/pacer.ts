@@ -6,6 +6,7 @@ import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { FLIGHT_MS, readingSpeedup, USUAL_LATENCY_US } from "../speed.js";
 import { type Change, type Fact, flightIn, type MessageInFlight, type Reporter } from "./facts.js";
+import { KINDS, type Motion } from "./kinds.js";
 import { factText } from "./sentences.js";
 
 /** The wall time for which the picture rests when a count changes. */
@@ -19,28 +20,6 @@ const LINGER_MS = 6000;
 
 /** The four hops of a routine request take about three seconds. */
 const ROUTINE_FLIGHT_MS = 600;
-
-/** These sentences describe messages, which move while the sentence is read. For the others, the picture rests. */
-const MOVING: readonly Fact["kind"][] = [
-  "routine",
-  "request",
-  "retry",
-  "redirect",
-  "entry",
-  "entry_again",
-  "replies",
-  "round",
-  "confirmations",
-  "forward",
-  "read_index",
-  "answer",
-  "campaign",
-  "asks_again",
-  "pre_vote",
-  "mismatch",
-  "sends",
-  "still_travels",
-];
 
 export class Pacer {
   /** The fact that was shown last. */
@@ -82,6 +61,10 @@ export class Pacer {
     return this.#unreadMs > -SLOW_MS_MAX ? this.#followedMessages : [];
   }
 
+  get #motion(): Motion {
+    return this.fact ? KINDS[this.fact.kind].motion : "rests";
+  }
+
   /** Takes the reporters' new facts, and moves on to the next sentence if it is due. */
   observe(
     world: Simulation,
@@ -104,13 +87,6 @@ export class Pacer {
   /** Takes note of a frame in which nothing of interest has occurred. */
   pass(view: View): void {
     this.#view = view;
-  }
-
-  /** Shows a fact at once. The picture rests, unless the next update finds messages for the sentence. */
-  show(fact: Fact): void {
-    this.fact = fact;
-    this.#unreadMs = readingMs(factText(fact));
-    this.#limitUs = 0;
   }
 
   /** Drops the stale sentences, whether they wait or are shown. */
@@ -148,7 +124,7 @@ export class Pacer {
       (atUs) => atUs > us,
     );
     const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
-    const flightMs = this.fact?.kind === "routine" ? ROUTINE_FLIGHT_MS : FLIGHT_MS;
+    const flightMs = this.#motion === "quick_arrivals" ? ROUTINE_FLIGHT_MS : FLIGHT_MS;
     if (this.followedMessages.length > 0) {
       // One slow link must not hurry the others.
       const latencyUs = Math.min(
@@ -177,28 +153,29 @@ export class Pacer {
     }
     const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
     if (next) {
-      this.show(next);
+      this.fact = next;
+      this.#unreadMs = readingMs(factText(next));
     }
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#followedMessages = active.flatMap(({ followedMessages }) => followedMessages);
     this.#stopsUs = active.flatMap(({ stopsUs }) => stopsUs);
-    const isMoving = this.fact !== undefined && MOVING.includes(this.fact.kind);
+    const isMoving = this.#motion !== "rests" && this.#motion !== "any_message";
     this.#isWriting = isMoving && change.view.replicas.some(({ writing }) => writing);
     this.#limitUs = this.#limitOf(change);
   }
 
   #limitOf({ view, flight }: Change): number {
     const { fact } = this;
-    if (fact?.kind === "routine") {
+    const motion = this.#motion;
+    if (motion === "arrivals" || motion === "quick_arrivals") {
       return Infinity;
     }
     let awaited = this.#followedMessages;
-    if (fact?.kind === "caption" || fact?.kind === "opening") {
-      // A caption may describe any message.
+    if (motion === "any_message") {
       awaited = flight.filter(({ held }) => !held);
-    } else if (!fact || !MOVING.includes(fact.kind) || (awaited.length === 0 && !this.#isWriting)) {
+    } else if (motion === "rests" || (awaited.length === 0 && !this.#isWriting)) {
       return 0;
-    } else if (fact.kind === "replies" || fact.kind === "confirmations") {
+    } else if (motion === "replies" && fact && "leader" in fact) {
       const replies = awaited.filter(({ to }) => to === fact.leader);
       awaited = replies.length > 0 ? replies : awaited;
     }

@@ -4,6 +4,7 @@ import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import {
+  areLinked,
   type Change,
   examplesIn,
   type FaultFact,
@@ -202,13 +203,4 @@ export class Repairs {
     const replicas = named.map(({ id }) => id);
     return named.length > 0 ? [{ kind, replicas, leader: leader.id, index }] : [];
   }
-}
-
-/** True if two replicas run, and messages pass between them in both directions. */
-function areLinked({ replicas, cuts, clogs }: View, one: number, other: number): boolean {
-  const ends = [one, other];
-  return (
-    ends.every((id) => replicas[id - 1]?.status === "running") &&
-    ![...cuts, ...clogs].some(({ from, to }) => ends.includes(from) && ends.includes(to))
-  );
 }

@@ -15,31 +15,10 @@ import {
 } from "./facts.js";
 import { hasConsequences } from "./faults.js";
 import { clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
+import { KINDS } from "./kinds.js";
 
 /** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
 const ATTEMPTS_MAX = { withLeader: 6, without: 1 };
-
-const WAITS: readonly RequestStep["kind"][] = [
-  "lacks_copies",
-  "lacks_confirmations",
-  "unanswered",
-  "keeps_asking",
-  "too_early",
-];
-
-/** The steps of a request that meets no obstacle. */
-const UNEVENTFUL: readonly RequestStep["kind"][] = [
-  "request",
-  "entry",
-  "replies",
-  "commit",
-  "round",
-  "confirmations",
-  "may_read",
-  "forward",
-  "read_index",
-  "answer",
-];
 
 export class RequestReporter implements Reporter {
   followedMessages: readonly MessageInFlight[] = [];
@@ -97,7 +76,7 @@ export class RequestReporter implements Reporter {
     // The search for the first leader has many turns, which teach little.
     this.#isEarly = (this.#isEarly || view.counters.elections_won === 0) && seeksLeader(found);
     const step = this.#isEarly ? ({ kind: "too_early" } as const) : found;
-    const isWaiting = step !== undefined && WAITS.includes(step.kind);
+    const isWaiting = step !== undefined && isWait(step);
     this.hasWaited ||= isWaiting;
     this.#noteLoss(change);
     this.followedMessages = isWaiting
@@ -110,7 +89,7 @@ export class RequestReporter implements Reporter {
     this.#isRoutine &&=
       isViable(view, view.leader) &&
       isViable(view, current.asked) &&
-      steps.every(({ kind }) => UNEVENTFUL.includes(kind));
+      steps.every(({ kind }) => KINDS[kind].course === "usual");
     if (this.#isRoutine) {
       return this.#mentions.tryAdd(["routine"]) ? [{ kind: "routine", operation }] : [];
     }
@@ -135,7 +114,7 @@ export class RequestReporter implements Reporter {
     const isCause =
       step.kind === "unanswered"
         ? ends.includes(-this.#request.client)
-        : WAITS.includes(step.kind) && isViable(view, leader);
+        : isWait(step) && isViable(view, leader);
     if (!isCause || replica === undefined) {
       return [step];
     }
@@ -225,7 +204,7 @@ export class RequestReporter implements Reporter {
     if (!("tallies" in hop)) {
       return hop;
     }
-    if (WAITS.includes(hop.kind)) {
+    if (isWait(hop)) {
       this.#stuck.add(hop.leader);
     }
     // A leader repeats its messages while it lacks a majority. The sentence must not change with each repetition.
@@ -277,10 +256,21 @@ export class RequestReporter implements Reporter {
   }
 }
 
+function isWait({ kind }: RequestStep): boolean {
+  return KINDS[kind].course === "wait";
+}
+
 function seeksLeader(step: RequestStep | undefined): boolean {
-  return step?.kind === "request"
-    ? !step.leads
-    : !step || ["redirect", "unanswered", "keeps_asking"].includes(step.kind);
+  switch (step?.kind) {
+    case "request":
+      return !step.leads;
+    case "redirect":
+    case "unanswered":
+    case "keeps_asking":
+      return true;
+    default:
+      return step === undefined;
+  }
 }
 
 function waitOf(

@@ -37,8 +37,9 @@ export function factText(fact: Fact): string {
       return keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
     case "no_op":
       return say(words.no_op, { leader, index: fact.index });
+    case "heartbeats":
     case "commit_spreads":
-      return say(words.commit_spreads, { leader });
+      return say(words[fact.kind], { leader });
     case "empty_store":
       return say(words.empty_store, { replica });
     case "configuration":
