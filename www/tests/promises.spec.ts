@@ -7,7 +7,9 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { Progress } from "../src/features/guide/course/progress.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
-import { call, expect, test } from "./cluster.js";
+import { call, expect, test, view } from "./cluster.js";
+import { host } from "./element/host-page.js";
+import { withLearner } from "./lessons/learner.js";
 import {
   button,
   editor,
@@ -185,4 +187,34 @@ test("a homework file of commit bc2af024 brings back its solutions and its code"
   });
   await expect(page.getByText("2 of 2 tasks: 4 of 4 points")).toBeVisible();
   await expect(page.getByLabel("Your code to hand in")).toHaveValue(JSON.parse(work).code);
+});
+
+test("a tag with own captions of commit 39b64280 ends each step at its moment", async ({
+  page,
+}) => {
+  const steps: { say: string; at_us: number; digest: string }[] = JSON.parse(
+    saved("../0.9.0/own-captions.json"),
+  );
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const figure = await host(page, saved("../0.9.0/own-captions.html"));
+  for (const [number, { say, at_us }] of steps.entries()) {
+    if (number > 0) {
+      await figure.getByRole("button", { name: "Next" }).click();
+    }
+    await expect(figure.locator("raft-guide")).toContainText(say);
+    await expect.poll(async () => (await view(figure)).now_us).toBe(at_us);
+  }
+
+  // With motion, each step plays up to its moment.
+  const lesson = (await figure.getAttribute("scenario")) ?? "";
+  withLearner((learner) => {
+    learner.controller.open(lesson);
+    const played = learner.state.lesson.steps.map(({ say }) => {
+      learner.watch();
+      const step = { say, at_us: learner.view.now_us, digest: learner.digest };
+      learner.guide.next();
+      return step;
+    });
+    expect(played).toEqual(steps);
+  })();
 });
