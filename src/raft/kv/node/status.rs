@@ -62,7 +62,8 @@ pub struct FollowerStatus {
     /// True if the leader is sending its snapshot to the follower.
     pub needs_snapshot: bool,
     /// True if the follower has lost entries that it had acknowledged, for example with its disk. It no longer
-    /// helps to commit. Replace it with a node that has a new id.
+    /// helps to commit. Replace it with a node that has a new id, which needs a majority of the present voters
+    /// without it.
     pub stranded: bool,
 }
 
