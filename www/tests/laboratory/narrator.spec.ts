@@ -357,6 +357,21 @@ test("at full speed, the live region speaks seldom, and only of answers, faults 
   }
 });
 
+test("a repeated answer changes the live region, so that it is announced again", ({ lab }) => {
+  lab.open("first-election", 600_000);
+  lab.controller.speed = 1;
+  const spoken: (string | undefined)[] = [];
+  for (let get = 0; get < 3; get += 1) {
+    lab.drawFrame(10_000);
+    lab.submit({ get: { key: "x" } });
+    lab.playUntil(() => !lab.controller.session.awaited);
+    expect(lab.controller.state.spoken).toContain("answers");
+    expect(lab.controller.state.spoken).not.toBe(spoken.at(-1));
+    spoken.push(lab.controller.state.spoken);
+  }
+  expect(new Set(spoken.map((text) => text?.trim())).size).toBe(1);
+});
+
 test("four of a large cluster's crashes stand for a series of them", ({ lab }) => {
   lab.open("big-cluster", 900_000);
   lab.controller.pace.speed = 0.9;

@@ -53,7 +53,8 @@ export class Voice {
   say(spoken: string): void {
     const { store } = this.#uses;
     this.#freeMs = store.platform.nowMs() + Math.max(PAUSE_MS_MIN, readingMs(spoken));
-    store.set({ spoken });
+    // A screen reader announces only a text that has changed, so a repetition gets a no-break space.
+    store.set({ spoken: spoken === store.state.spoken ? `${spoken}\u00a0` : spoken });
   }
 
   /** Forgets the events of a moment that the run has left. */
