@@ -1,6 +1,7 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
 import { readFile } from "node:fs/promises";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import {
   call,
   expect,
@@ -9,6 +10,7 @@ import {
   nextFrames,
   openAsVisitor,
   openPage,
+  ready,
   replica,
   speedUp,
   test,
@@ -79,6 +81,41 @@ test("a first visit runs the laboratory, and loads the guide and the panels on f
   await page.goBack();
   await expect(cluster.locator("raft-transport")).toBeVisible();
 });
+
+for (const { held, fragment, presses } of [
+  { held: "guided", fragment: "", presses: ["Learn", "Laboratory"] },
+  { held: "guided", fragment: "#learn.lesson-1.2", presses: ["Laboratory"] },
+  { held: "chapters", fragment: "#learn.lesson-3", presses: ["Laboratory"] },
+  { held: "chapters", fragment: "#learn.lesson-3", presses: ["Learn"] },
+]) {
+  test(`a slow download of ${held} does not override ${presses.join(", ")}`, async ({ page }) => {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const script = new RegExp(`/${held}-[^/]*\\.js$`);
+    await page.route(script, (route) => released.then(() => route.continue()));
+    const requested = page.waitForRequest(script);
+    await page.goto(fragment, { waitUntil: "commit" });
+    await page.waitForFunction(() => customElements.get("raft-cluster"));
+    if (fragment) {
+      await requested;
+    }
+    for (const name of presses) {
+      await page.locator("header").getByRole("link", { name, exact: true }).click();
+    }
+    release();
+    await page.evaluate((url) => import(url).then(() => undefined), (await requested).url());
+    const cluster = page.locator("raft-cluster");
+    await ready(cluster);
+    await nextFrames(page, 10);
+    if (presses.at(-1) === "Learn") {
+      await expect(page).toHaveURL(/#learn\.lessons$/);
+    } else {
+      await expect(page).toHaveURL(/#run\./);
+      await expect(page.locator("body")).toHaveAttribute("data-section", "laboratory");
+      expect(await call(cluster, ({ controller }) => controller.source)).toBe(FIRST_SCENARIO);
+    }
+  });
+}
 
 test("a part that can't be loaded is told of, and the world goes on", async ({
   page,

@@ -109,6 +109,11 @@ export class AddressBar {
 
   /** Shows a section as the reader left it. */
   returnTo(section: Section): void {
+    this.#cluster.controller.time.finishSeek();
+    // The list of lessons has replaced the lesson that was on its way.
+    if (section === "learn" && this.#cluster.controller.state.coursePage) {
+      this.#awaitsLesson = false;
+    }
     if (this.#mode !== "faulty" && this.#places.hasOther(section)) {
       this.#write();
       this.#put(`#${section}`, "pushState");
@@ -133,7 +138,9 @@ export class AddressBar {
       location.hash = `#${section}`;
       return;
     }
-    if (isAway()) {
+    // While the guide is on its way, the address names its lesson, which would open when it arrives.
+    const leavesLesson = section === "laboratory" && sectionOf(location) === "learn";
+    if (isAway() || (leavesLesson && !GUIDE.value)) {
       this.#put(`#${section}`, "pushState");
       this.#writeAfter(0);
     } else if (section !== document.body.dataset.section && this.#next === "replaceState") {
@@ -181,7 +188,7 @@ export class AddressBar {
     const { hash } = location;
     const section = sectionOf(location);
     if (section === "learn" && !GUIDE.value) {
-      withLessons(this.#cluster, () => this.#follow());
+      withLessons(this.#cluster, () => location.hash === hash && this.#follow());
       return;
     }
     if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(section)) {

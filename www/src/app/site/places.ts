@@ -39,7 +39,10 @@ export class Places {
 
   /** Shows a section with the current cluster. */
   show(section: Section): void {
-    const { run, sharing } = this.#cluster.controller;
+    const { run, sharing, guide } = this.#cluster.controller;
+    if (section === "laboratory") {
+      guide?.school.cancelVisit();
+    }
     if (section === "learn" && !this.#hasGuide) {
       const link = sharing.address();
       this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());

@@ -139,6 +139,7 @@ export function needsDownload(fragment: string, { controller }: RaftCluster): bo
 export function openLesson(fragment: string, cluster: RaftCluster): void {
   const { guide } = cluster.controller;
   const { school } = guide;
+  school.cancelVisit();
   if (isExercise(fragment)) {
     cluster.controller.set({ coursePage: undefined });
     cluster.scenario = fragment;

@@ -45,6 +45,8 @@ export class School {
   readonly progress = progress;
   /** True if the page shows a screen of its own before lesson 1. */
   hasOpening = false;
+  /** The step that waits for the lessons' download. */
+  #awaited: Destination | undefined;
   readonly #controller: Controller;
   readonly #beginAt: (step: number, place: Place) => void;
 
@@ -206,6 +208,7 @@ export class School {
   open(place: Place, step = this.stepFrom(place, -1, 1)): boolean {
     const source = this.#source(place);
     if (source !== undefined) {
+      this.cancelVisit();
       this.#beginAt(step, place);
       this.#controller.open(source);
       this.#controller.set({ coursePage: undefined });
@@ -221,15 +224,25 @@ export class School {
 
   /**
    * Opens the step that an address names, loading the lessons first if necessary. Opens the list of
-   * lessons instead if the lesson or the part does not exist.
+   * lessons instead if the lesson or the part does not exist. Opens nothing if the learner has gone elsewhere meanwhile.
    */
   async visit(destination: Destination): Promise<void> {
+    this.#awaited = destination;
     if (!this.chapters[destination.chapter]) {
-      await this.load();
+      await this.load().catch((error: unknown) => {
+        if (this.#awaited === destination) {
+          throw error;
+        }
+      });
     }
-    if (!this.openAt(destination)) {
+    if (this.#awaited === destination && !this.openAt(destination)) {
       this.openPage({ kind: "lessons" });
     }
+  }
+
+  /** Forgets the step that waits for the lessons' download. @internal */
+  cancelVisit(): void {
+    this.#awaited = undefined;
   }
 
   /** Opens a lesson where the learner left it. */
@@ -252,6 +265,7 @@ export class School {
   }
 
   openPage(coursePage: CoursePage): void {
+    this.cancelVisit();
     this.#controller.set({ coursePage });
   }
 
