@@ -42,6 +42,24 @@ test("after a mouse click, Space pauses, a clicker steps, and Ctrl+Z undoes", as
   await expect.poll(actions).toBe(made);
 });
 
+test("on a Russian layout, shortcuts follow the keys' positions", async ({ page }) => {
+  const cluster = await openElected(page);
+  const actions = () =>
+    call(cluster, (element) => element.simulation?.recording().interventions?.length ?? 0);
+  const put = cluster.getByRole("button", { name: "Put", exact: true });
+  await put.click();
+  // On a German layout, this key is Y.
+  await put.dispatchEvent("keydown", { key: "y", code: "KeyZ", ctrlKey: true });
+  expect(await actions()).toBeGreaterThan(0);
+  await put.dispatchEvent("keydown", { key: "я", code: "KeyZ", ctrlKey: true });
+  expect(await actions()).toBe(0);
+  const { events } = await view(cluster);
+  await put.dispatchEvent("keydown", { key: "ю", code: "Period" });
+  await expect.poll(async () => (await view(cluster)).events).toBe(events + 1);
+  await cluster.locator("raft-stage").dispatchEvent("keydown", { key: "р", code: "KeyH" });
+  expect(await actions()).toBe(1);
+});
+
 test("a clicker leads from the opening of lesson 1 to its rule, and back", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("#learn.lesson-1");

@@ -5,7 +5,7 @@
  */
 
 import { FIELDS } from "../../cluster/ui/host-keys.js";
-import { hasModifier, PANELS_KEY, switchFocus } from "../../cluster/ui/keys.js";
+import { hasModifier, PANELS_KEY, shortcutKey, switchFocus } from "../../cluster/ui/keys.js";
 import { COMMANDS, commandOf } from "../../model/core/commands.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster } from "../route.js";
@@ -36,7 +36,7 @@ export function listenEverywhere(cluster: RaftCluster): void {
   document.addEventListener(
     "keydown",
     (event) => {
-      if (/^(Tab|Enter|Arrow\w+)$/.test(event.key) || event.key === PANELS_KEY) {
+      if (/^(Tab|Enter|Arrow\w+)$/.test(event.key) || shortcutKey(event) === PANELS_KEY) {
         isFocusByMouse = false;
       }
       if (
@@ -78,7 +78,7 @@ function isOnLongText(event: Event): boolean {
 
 function runShortcut(cluster: RaftCluster, event: KeyboardEvent, isFocusByMouse: boolean): void {
   const { controller } = cluster;
-  const { key } = event;
+  const key = shortcutKey(event);
   const [on] = event.composedPath();
   // The guide uses only buttons, and “Your own Raft” hides the cluster.
   if (document.body.dataset.section !== "laboratory" || event.defaultPrevented) {
@@ -96,7 +96,10 @@ function runShortcut(cluster: RaftCluster, event: KeyboardEvent, isFocusByMouse:
   if (hasModifier(event)) {
     if (key.toLowerCase() === "z" && !event.altKey && !event.shiftKey) {
       event.preventDefault();
-      COMMANDS.undo.run(controller);
+      // A held key must not outrun the replay, or the reader could not see when to let go.
+      if (!(event.repeat && controller.state.seeking)) {
+        COMMANDS.undo.run(controller);
+      }
     }
     return;
   }

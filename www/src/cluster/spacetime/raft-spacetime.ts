@@ -20,7 +20,7 @@ import { pixelRatio } from "../../picture/canvas/pixels.js";
 import { Surface } from "../../picture/canvas/surface.js";
 import { type Span, ZOOM_STEP } from "../../picture/canvas/time-scale.js";
 import { checkBox } from "../ui/fields.js";
-import { hasModifier } from "../ui/keys.js";
+import { hasModifier, shortcutKey } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { momentStyle } from "../ui/styles/moments.css.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -412,8 +412,8 @@ export class RaftSpacetime extends Part {
     if (hasModifier(event)) {
       return;
     }
-    const own = this.#keys()[event.key];
-    const command = own ? undefined : commandOf(event.key, this.controller.state);
+    const own = this.#keys()[shortcutKey(event)];
+    const command = own ? undefined : commandOf(shortcutKey(event), this.controller.state);
     if (own || command) {
       event.preventDefault();
       event.stopPropagation();

@@ -4,7 +4,7 @@ import { commandOf } from "../../model/core/commands.js";
 import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Stage } from "../../picture/paint/stage.js";
 import { type Subject, sameSubject } from "../../picture/scene/subject.js";
-import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
+import { hasModifier, PANELS_KEY, shortcutKey, switchFocus } from "../ui/keys.js";
 import { LogDrag } from "./log-drag.js";
 import { LongPress } from "./long-press.js";
 import type { RaftStage } from "./raft-stage.js";
@@ -150,11 +150,12 @@ export class StageInput {
       return;
     }
     const { controller, pointed } = this.#host;
-    const command = commandOf(event.key, controller.state, pointed);
+    const key = shortcutKey(event);
+    const command = commandOf(key, controller.state, pointed);
     if (command) {
       event.preventDefault();
       command.run(controller, pointed);
-    } else if (event.key === PANELS_KEY) {
+    } else if (key === PANELS_KEY) {
       event.preventDefault();
       switchFocus(this.#host.getRootNode() as ShadowRoot);
     }

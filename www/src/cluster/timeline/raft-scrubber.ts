@@ -24,7 +24,7 @@ import {
   showing,
   zoomed,
 } from "../../picture/canvas/time-scale.js";
-import { hasModifier } from "../ui/keys.js";
+import { hasModifier, shortcutKey } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { WINDOW } from "../ui/styles/widths.css.js";
@@ -427,7 +427,7 @@ export class RaftScrubber extends Part {
       }
       return;
     }
-    const command = SLIDER_KEYS[event.key] ?? commandOf(event.key, this.controller.state);
+    const command = SLIDER_KEYS[event.key] ?? commandOf(shortcutKey(event), this.controller.state);
     if (command) {
       event.preventDefault();
       event.stopPropagation();

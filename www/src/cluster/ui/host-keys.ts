@@ -2,6 +2,7 @@
  * Divides the keys between one of our tags and the page around it. Books and decks have shortcuts such as `n` for the
  * next page, and cannot see that a field in a shadow root has the focus.
  */
+import { shortcutKey } from "./keys.js";
 
 /** Selects the controls in which letter keys type text or choose an option. */
 export const FIELDS =
@@ -41,7 +42,9 @@ function isUsed(event: KeyboardEvent): boolean {
 }
 
 /** False for Escape, Tab, a clicker's Page Up and Page Down, and a host's shortcut such as Ctrl+K. */
-function isTyped({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+function isTyped(event: KeyboardEvent): boolean {
+  const { ctrlKey, metaKey, altKey } = event;
+  const key = shortcutKey(event);
   const isNamed = /^[A-Z]\w/.test(key);
   if (isNamed) {
     return EDITING.test(key);

@@ -5,6 +5,27 @@ export function hasModifier(event: KeyboardEvent): boolean {
   return event.ctrlKey || event.metaKey || event.altKey;
 }
 
+/** The punctuation of the keys on which other alphabets have letters, without and with Shift. */
+const PUNCTUATION: Readonly<Record<string, string>> = {
+  BracketLeft: "[{",
+  BracketRight: "]}",
+  Comma: ",<",
+  Period: ".>",
+};
+
+/**
+ * Returns the key to look up in a list of shortcuts. A letter of another alphabet, such as Cyrillic, counts as the
+ * character that an American keyboard has in its place.
+ */
+export function shortcutKey({ key, code, shiftKey }: KeyboardEvent): string {
+  if (!/^[^\p{ASCII}\p{Script=Latin}]$/u.test(key)) {
+    return key;
+  }
+  const [, letter] = /^Key(\w)$/.exec(code) ?? [];
+  const characters = letter ? letter.toLowerCase() + letter : PUNCTUATION[code];
+  return characters?.[shiftKey ? 1 : 0] ?? key;
+}
+
 /**
  * Returns the item in a row or column to which an arrow key, Home or End moves. Movement wraps
  * around at the ends.
