@@ -47,6 +47,18 @@ export class Driver {
     this.drawFrame();
   }
 
+  /** Lets each reading of the clock take a time slice, so that a seek needs many frames, as on a slow computer. */
+  slowDown(): void {
+    this.controller.platform.nowMs = () => (this.#ms += FRAME_MS);
+  }
+
+  /** Draws frames until no seek is in progress. */
+  awaitSeek(): void {
+    do {
+      this.drawFrame();
+    } while (this.controller.state.seeking);
+  }
+
   drawFrame(afterMs = FRAME_MS): void {
     this.#ms += afterMs;
     for (const call of [...this.#due]) {

@@ -222,9 +222,7 @@ test("a link that has not been played suggests captions for its leaders, also on
 
 test("an action ends a seek that is in progress", ({ lab }) => {
   const { controller } = lab;
-  // A slow computer needs several frames for the seek.
-  let readings = 0;
-  Object.assign(controller.run?.clock ?? {}, { nowMs: () => 1000 * readings++ });
+  lab.slowDown();
   controller.time.seek({ to: { time_us: 60_000_000 } });
   expect(controller.state.seeking).toBeDefined();
   lab.apply({ crash: { replica: 1 } });

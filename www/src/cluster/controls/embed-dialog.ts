@@ -108,6 +108,9 @@ export class RaftEmbedDialog extends Part {
 
   #open() {
     const { controller } = this;
+    if (!controller.time.finishSeek()) {
+      return;
+    }
     const { run, playing } = controller;
     this.#played = playing;
     controller.pause();

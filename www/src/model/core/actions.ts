@@ -12,6 +12,8 @@ import type { RunningWorld } from "./world/running-world.js";
 
 /** The maximum number of setting changes that can be undone. */
 const UNDOABLE_MAX = 50;
+/** A press waits for a seek that has at most this many events left, which take about a second. */
+const AWAITED_EVENTS_MAX = 500_000;
 
 type Needs = Uses<"store" | "live" | "status" | "session">;
 
@@ -55,6 +57,9 @@ export class Actions {
    */
   attempt(action: Action, by: By = "person"): boolean {
     const { store, live } = this.#uses;
+    if (by === "person") {
+      this.finishSeek();
+    }
     const { run, frame } = live;
     const inverse = run && frame && inverseOf(action, run, frame.view);
     const reason = this.#tryAction(action);
@@ -86,6 +91,27 @@ export class Actions {
       this.#explain(error);
       return false;
     }
+  }
+
+  /**
+   * Runs a seek in progress to its end, because the user's press is meant for its target, and not for the moment
+   * that it is passing. If that would take too long, says so and returns false. An action then ends the seek.
+   */
+  finishSeek(): boolean {
+    const { store, live, status } = this.#uses;
+    let progress = store.state.seeking;
+    if (progress) {
+      this.withWorld((run) => {
+        while (progress && !progress.done && progress.left <= AWAITED_EVENTS_MAX) {
+          progress = run.seekOn();
+        }
+        live.loop?.begin();
+      });
+    }
+    if (store.state.seeking) {
+      status.show(words.still_replaying);
+    }
+    return !store.state.seeking;
   }
 
   /** Undoes the user's latest change of a setting. */

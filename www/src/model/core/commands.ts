@@ -35,6 +35,15 @@ function named(name: Named, ...keys: string[]) {
   return { keys, label: () => words[name], help: () => words[`${name}_help`] };
 }
 
+/** Builds the `run` field of a command that moves on from the present, which during a seek is that seek's target. */
+function afterSeek(run: (controller: Controller) => void) {
+  return (controller: Controller) => {
+    if (controller.time.finishSeek()) {
+      run(controller);
+    }
+  };
+}
+
 /** The keys of the labels that have a help text. */
 type Named<Key = keyof typeof words> = Key extends `${infer Name extends keyof typeof words}_help`
   ? Name
@@ -58,35 +67,35 @@ export const COMMANDS = {
   },
   nextChange: {
     ...named("next_change"),
-    run: (controller) => controller.steps.forwards("visible"),
+    run: afterSeek((controller) => controller.steps.forwards("visible")),
   },
   previousChange: {
     ...named("previous_change"),
-    run: (controller) => controller.steps.backVisibly(),
+    run: afterSeek((controller) => controller.steps.backVisibly()),
   },
   step: {
     ...named("step", "."),
-    run: (controller) => controller.step(),
+    run: afterSeek((controller) => controller.step()),
   },
   stepOverTicks: {
     ...named("step_over_ticks", ">"),
-    run: (controller) => controller.stepOverTicks(),
+    run: afterSeek((controller) => controller.stepOverTicks()),
   },
   stepBack: {
     ...named("step_back", ","),
-    run: (controller) => controller.steps.back(),
+    run: afterSeek((controller) => controller.steps.back()),
   },
   previousMark: {
     keys: ["["],
     label: ({ markKind }) => say(words.previous_mark, { mark: markNames()[markKind] }),
     help: () => words.previous_mark_help,
-    run: (controller) => controller.time.toMark("previous"),
+    run: afterSeek((controller) => controller.time.toMark("previous")),
   },
   nextMark: {
     keys: ["]"],
     label: ({ markKind }) => say(words.next_mark, { mark: markNames()[markKind] }),
     help: () => words.next_mark_help,
-    run: (controller) => controller.time.toMark("next"),
+    run: afterSeek((controller) => controller.time.toMark("next")),
   },
   why: {
     ...named("why", "w"),

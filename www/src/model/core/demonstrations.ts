@@ -28,6 +28,9 @@ const LOSES_A_WRITE = "ignores-older-log";
  * damaged.
  */
 export function perform(name: DemonstrationName, controller: Controller): void {
+  if (!controller.time.finishSeek()) {
+    return;
+  }
   let said = DEMONSTRATIONS[name](controller);
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
     said = joined("sentences", [words.anew, DEMONSTRATIONS[name](controller) ?? ""]);

@@ -148,8 +148,10 @@ export class Presenter implements FrameSink {
     for (const observer of store.observers) {
       observer.moved?.();
     }
-    // The status belongs to the moment that the run has left.
-    status.clear();
+    // The status belongs to the moment that the run has left, unless this is the replay that “Undo” began.
+    if (from || store.state.statusLine?.kind !== "undone") {
+      status.clear();
+    }
     if (found) {
       status.show(say(statusWords.at, { moment: momentText(now) }), "moment");
     } else {

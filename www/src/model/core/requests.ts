@@ -86,6 +86,7 @@ export class Requests {
   async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
     const { store, actions } = this.#uses;
     store.set({ hasRequested: true });
+    actions.finishSeek();
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
       return undefined;
     }
@@ -99,7 +100,8 @@ export class Requests {
 
   /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
   putHere(replica: number): void {
-    const { store, live } = this.#uses;
+    const { store, live, actions } = this.#uses;
+    actions.finishSeek();
     const { form } = this;
     const put = form?.takePut();
     const { run } = live;

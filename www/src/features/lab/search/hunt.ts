@@ -268,6 +268,7 @@ export class Hunt extends EventTarget {
   }
 
   #here(): Origin | undefined {
+    this.controller.time.finishSeek();
     return this.controller.run?.look((world) => {
       const { shown, now } = world.branches();
       return { branch: shown, from: now, recording: world.recording(), view: world.view() };

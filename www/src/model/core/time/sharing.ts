@@ -119,7 +119,7 @@ export class Sharing {
    * access is denied.
    */
   async copyLink(): Promise<void> {
-    const address = this.address();
+    const address = this.#uses.time.finishSeek() && this.address();
     if (!address || this.base === undefined) {
       return;
     }
@@ -155,7 +155,10 @@ export class Sharing {
    * shows a message and saves nothing.
    */
   saveScenario(): void {
-    const { store, live, status } = this.#uses;
+    const { store, live, status, time } = this.#uses;
+    if (!time.finishSeek()) {
+      return;
+    }
     const { run } = live;
     const recording = run?.look((world) => world.recording());
     if (!run || !recording) {
@@ -188,8 +191,8 @@ export class Sharing {
 
   /** Downloads the recording of the world, with all its branches. */
   save(): void {
-    const { live, status } = this.#uses;
-    const recording = live.run?.look((world) => world.tree());
+    const { live, status, time } = this.#uses;
+    const recording = time.finishSeek() && live.run?.look((world) => world.tree());
     if (recording) {
       status.show(this.saveRecording(recording));
     }

@@ -144,6 +144,11 @@ export class TimeTravel {
     }
   }
 
+  /** Runs a seek in progress to its end before a press. Returns false if it is too long. @internal */
+  finishSeek(): boolean {
+    return this.#uses.actions.finishSeek();
+  }
+
   /** Cancels the current seek, and stays at the moment that it has reached. */
   cancel(): void {
     const { live, actions } = this.#uses;
@@ -238,6 +243,7 @@ export class TimeTravel {
    */
   #changeBranches(change: (run: RunningWorld) => void): boolean {
     const { live, actions } = this.#uses;
+    actions.finishSeek();
     return actions.withWorld((run) => {
       const before = run.now;
       change(run);

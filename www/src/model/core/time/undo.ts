@@ -16,6 +16,9 @@ export function undoLastAction({
   actions,
   session,
 }: Uses<"status" | "pace" | "actions" | "session">): void {
+  if (!actions.finishSeek()) {
+    return;
+  }
   actions.withWorld((run) => {
     const { openedActionsKept, now } = run;
     // The actions that are still ahead in a shared run are not the reader's.

@@ -1,0 +1,92 @@
+/** A press during a seek acts on the seek's target, and not on the moment that the seek is passing. */
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { perform } from "../../src/model/core/demonstrations.js";
+import { expect } from "../cluster.js";
+import { type Laboratory, test } from "../laboratory/model.js";
+
+const PUT = { put: { key: "x", value: "1" } };
+
+/** Makes four puts, two seconds apart, and opens their link on a slow computer. The link's seek is then in progress. */
+function openLongRun(lab: Laboratory): void {
+  lab.open(JSON.stringify({ seed: 1 }));
+  for (const seconds of [2, 4, 6, 8]) {
+    lab.goTo(seconds * 1_000_000);
+    lab.submit(PUT);
+  }
+  lab.goTo(9_000_000);
+  lab.slowDown();
+  lab.reload();
+  expect(lab.controller.state.seeking).toBeDefined();
+}
+
+const puts = (lab: Laboratory) =>
+  lab.simulation.recording().interventions?.filter(({ action }) => "request" in action);
+
+test("a quick second undo takes back one more action, and says so", ({ lab }) => {
+  openLongRun(lab);
+  lab.awaitSeek();
+  lab.controller.undo();
+  expect(lab.controller.state.seeking).toBeDefined();
+  lab.controller.undo();
+  lab.awaitSeek();
+  expect(puts(lab)).toHaveLength(2);
+  expect(lab.view.now_us).toBe(6_000_000);
+  expect(lab.controller.state.statusLine?.kind).toBe("undone");
+});
+
+test("an undo during a seek that is too long to wait for is refused", ({ lab }) => {
+  openLongRun(lab);
+  lab.awaitSeek();
+  lab.controller.time.seek({ to: { time_us: 36_000_000_000 } });
+  lab.controller.undo();
+  expect(puts(lab)).toHaveLength(4);
+  expect(lab.controller.state.seeking).toBeDefined();
+  expect(lab.controller.state.statusLine?.kind).toBe("message");
+});
+
+const COMMAND_NAMES = [
+  "nextChange",
+  "previousChange",
+  "step",
+  "stepOverTicks",
+  "stepBack",
+  "previousMark",
+  "nextMark",
+  "copyLink",
+  "healAll",
+] as const;
+const PRESSES: Record<string, (lab: Laboratory) => unknown> = {
+  ...Object.fromEntries(
+    COMMAND_NAMES.map((name) => [name, (lab: Laboratory) => COMMANDS[name].run(lab.controller)]),
+  ),
+  put: (lab) => lab.submit(PUT),
+  putHere: (lab) => lab.controller.requests.putHere(1),
+  rename: (lab) => lab.controller.time.rename(0, "mine"),
+  save: (lab) => lab.controller.sharing.save(),
+  saveScenario: (lab) => lab.controller.sharing.saveScenario(),
+  demonstration: (lab) => perform("back", lab.controller),
+};
+
+for (const [name, press] of Object.entries(PRESSES)) {
+  test(`“${name}” has the same result during a seek as after it`, async ({ lab }) => {
+    openLongRun(lab);
+    lab.awaitSeek();
+    const link = lab.simulation.link({ paused: true }).fragment ?? "";
+    const results = [];
+    for (const waits of [true, false]) {
+      const written: string[] = [];
+      lab.controller.sharing.base = "";
+      lab.controller.platform.copy = async (text) => written.push(text) > 0;
+      lab.controller.platform.download = (_name, _type, text) => `${written.push(`${text}`)}`;
+      lab.controller.open(link);
+      lab.controller.time.markKind = "message";
+      if (waits) {
+        lab.awaitSeek();
+      }
+      await press(lab);
+      lab.awaitSeek();
+      results.push({ events: lab.view.events, digest: lab.digest, written });
+    }
+    expect(results[1]).toEqual(results[0]);
+  });
+}
