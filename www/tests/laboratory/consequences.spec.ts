@@ -136,14 +136,14 @@ test("the account ends although no replica runs", ({ lab }) => {
   expect(lab.controller.tour.pacer).toBeUndefined();
 });
 
-test("each replica of a split vote says once why it refuses", ({ lab }) => {
+test("a split vote tells one of its many equal refusals", ({ lab }) => {
   begin(lab);
   lab.apply(CRASH);
   lab.apply({ restart: { replica: 2 } });
   for (const replica of [1, 2, 3, 4, 5]) {
     lab.controller.apply({ time_out: { replica } });
   }
-  expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(5);
+  expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(1);
 });
 
 test("a leader that hears no follower keeps them from an election", ({ lab }) => {
@@ -205,7 +205,7 @@ test("a split vote has its refusals, and then another election", ({ lab }) => {
   lab.apply(CRASH);
   lab.controller.apply({ time_out: { replica: 1 } });
   expect(after(lab, { time_out: { replica: 4 } }, "elected")).toBe(
-    `campaign campaign ${"refusal ".repeat(4)}vote vote no_winner ${ELECTION}`,
+    `campaign campaign refusal vote vote no_winner ${ELECTION}`,
   );
 });
 

@@ -15,6 +15,8 @@ export interface Reading {
   readonly fact: Fact;
   readonly text: string;
   ms: number;
+  /** True if virtual time has passed in the first half second of the sentence. */
+  moves: boolean;
 }
 
 /** Plays until the tour ends, `until` is shown or the frames are used up. Returns the sentences that began meanwhile. */
@@ -26,11 +28,13 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
   let current: Reading | undefined;
   controller.play();
   for (let frame = 0; frame < frames; frame += 1) {
+    const beforeUs = controller.frame?.nowUs;
     lab.drawFrame(FRAME_MS);
     const before = fact;
     fact = shown();
     if (current) {
       current.ms += FRAME_MS;
+      current.moves ||= current.ms <= 500 && controller.frame?.nowUs !== beforeUs;
     }
     if (fact !== before) {
       expectTrueFact(lab, trail);
@@ -42,7 +46,7 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
       }
       if (!countedIn(fact) || countedIn(fact) !== countedIn(before)) {
         expectTimeToRead(current, controller.speed, trail);
-        current = fact && { fact, text: factText(fact), ms: 0 };
+        current = fact && { fact, text: factText(fact), ms: 0, moves: false };
         readings.push(...(current ? [current] : []));
       }
     }
@@ -228,6 +232,11 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     case "powerless":
     case "hopeless":
       return at(fact.candidate).role !== "follower" && !hasQuorum(fact.candidate);
+    case "blocks":
+      return (
+        !hasQuorum(fact.candidate) &&
+        ids.filter(hasQuorum).every(votedFor(fact.candidate, at(fact.candidate).term))
+      );
     case "vote":
       return (
         !(newest && at(newest).term >= fact.term) &&

@@ -54,7 +54,8 @@ export function configurationOf({
   return knows?.membership;
 }
 
-function moreUpToDate(a: ReplicaView | undefined, b: ReplicaView): ReplicaView {
+/** Returns the replica whose log is more up to date, or the first if the logs are equally so. */
+export function moreUpToDate(a: ReplicaView | undefined, b: ReplicaView): ReplicaView {
   if (!a) {
     return b;
   }

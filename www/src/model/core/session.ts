@@ -210,6 +210,7 @@ export class Session implements Resident {
     const run = RunningWorld.open(store.platform, recording);
     // The reader's remaining actions must not pass for those of the run's author.
     run.openedActions = live.run?.openedActions ?? [];
+    run.keptEvents = recording.shown?.events ?? 0;
     this.#begin(run);
   }
 

@@ -1,10 +1,13 @@
 /** Reports elections: whose timer runs out, the votes and refusals, the winner, and who steps down. */
 import type { Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
-import { talliesOf } from "../../../base/wasm/membership.js";
+import { tagOf } from "../../../base/wasm/match.js";
+import { moreUpToDate, talliesOf } from "../../../base/wasm/membership.js";
 import {
+  areLinked,
   type Campaign,
   type CampaignCause,
   type Change,
+  canSend,
   type ElectionFact,
   examplesIn,
   isOutsider,
@@ -26,10 +29,17 @@ export class Elections {
   readonly #repeaters = new Set<number>();
   /** The term of each candidate that had no answers to await when the reports began. */
   readonly #stalled = new Map<number, number>();
+  readonly #mayCatchUp: boolean;
   #flight: readonly MessageInFlight[] = [];
+  /**
+   * True until the victory, if a returning candidate's term deposes a working leader. That election only delays the
+   * repair, so it is told without rivals, counts, and the campaigns of replicas that cannot win.
+   */
+  #isBrief: boolean | undefined;
 
   /** Also follows the elections that are under way in `view`, whose ballots are among `flight`. */
-  constructor(view: View, flight: readonly MessageInFlight[]) {
+  constructor(view: View, flight: readonly MessageInFlight[], mayCatchUp: boolean) {
+    this.#mayCatchUp = mayCatchUp;
     for (const replica of view.replicas.filter(isCampaigning)) {
       const isAsking = replica.writing || flight.some((message) => isBallotOf(replica, message));
       const group = isAsking && isViable(view, replica.id) ? this.#followed : this.#stalled;
@@ -42,6 +52,8 @@ export class Elections {
       return [];
     }
     const { view, notices, flight } = change;
+    this.#isBrief ??= isDisrupted(change);
+    const isBrief = this.#isBrief;
     const roles = notices.flatMap((notice) => this.#roleChange(notice, change));
     const resumed = this.#resumptions(change);
     const candidates = view.replicas.filter(
@@ -55,10 +67,32 @@ export class Elections {
       ...open.flatMap((candidate) => this.#votes(candidate, change)),
     ];
     this.#flight = flight;
+    const shown = open.filter(({ id }) => !isBrief || this.#canWin(view, id));
     this.followedMessages = flight.filter(
-      (message) => !message.held && open.some((it) => isBallotOf(it, message)),
+      (message) => !message.held && shown.some((it) => isBallotOf(it, message)),
     );
-    return [...facts, ...this.#failure(open, view)];
+    facts.push(...this.#failure(open, view), ...this.#blockade(view));
+    return isBrief ? facts.filter((fact) => !this.#isDetail(fact, view)) : facts;
+  }
+
+  /** A voter restarts its timer at each repeated request, so a candidate that cannot hear keeps all others waiting. */
+  #blockade(view: View): ElectionFact[] {
+    const able = view.replicas.filter(({ id }) => isViable(view, id));
+    const candidate = view.replicas.find(({ id }) => id === able[0]?.voted_for);
+    const isBlocked =
+      candidate?.role === "candidate" &&
+      candidate.status === "running" &&
+      !view.protocol.pre_vote &&
+      !isViable(view, candidate.id) &&
+      able.every(
+        ({ id, term, voted_for }) =>
+          term === candidate.term && voted_for === candidate.id && canSend(view, candidate.id, id),
+      ) &&
+      // Votes that were sent before the fault may still elect it.
+      !this.#followed.has(candidate.id);
+    return isBlocked && this.#mentions.tryAdd(["blocks"])
+      ? [{ kind: "blocks", candidate: candidate.id }]
+      : [];
   }
 
   /** A candidate repeats its requests within its term, so a repair may let it win without a new timeout. */
@@ -134,11 +168,13 @@ export class Elections {
     const rivals = view.replicas
       .filter((it) => it.role === "candidate" && it.term === term)
       .map(({ id }) => id)
-      .filter((id) => this.#followed.get(id) === term && isViable(view, id));
+      .filter((id) => this.#followed.get(id) === term && isViable(view, id))
+      .filter((id) => !this.#isBrief || this.#canWin(view, id));
     // After a split vote, a second round may well end differently. A rival belongs to a round that is being reported.
     const isRepeat = this.#repeaters.has(candidate) || !mentions.tryAdd(["rounds", candidate], 2);
     if (isRepeat && rivals.length === 0) {
-      return mentions.tryAdd(["more_elections"]) ? [{ kind: "more_elections" }] : [];
+      const isFutile = !view.replicas.some(({ id }) => this.#canWin(view, id));
+      return isFutile && mentions.tryAdd(["more_elections"]) ? [{ kind: "more_elections" }] : [];
     }
     this.#followed.set(candidate, term);
     return mentions.tryAdd(["campaign", term], examplesIn(view))
@@ -150,6 +186,7 @@ export class Elections {
     const { candidate, term } = campaign;
     this.isExhausted = !this.#mentions.tryAdd(["victory", candidate]);
     this.#repeaters.add(candidate);
+    this.#isBrief = false;
     // A leader no longer lists its votes, so the last ones are taken from the messages that have just arrived.
     const { votes = [], membership } = before.replicas[candidate - 1] ?? {};
     const last = this.#flight
@@ -183,9 +220,7 @@ export class Elections {
         if (
           reason !== "granted" &&
           candidates.some((it) => it.id === candidate && it.term === term) &&
-          // One sentence covers all the candidates that a voter refuses because it has voted.
-          this.#mentions.tryAdd(["refusal", voter, term, "already_voted" in reason || candidate]) &&
-          this.#mentions.tryAdd(["refusals", term], examplesIn(view))
+          this.#mentions.tryAdd(["refusal", this.#isBrief || term, tagOf(reason)])
         ) {
           facts.push({ kind: "refusal", voter, candidate, term, reason });
         }
@@ -227,10 +262,43 @@ export class Elections {
     if (first === undefined) {
       return [];
     }
-    if (rival === undefined) {
+    if (rival === undefined && !this.#canWin(view, first)) {
       this.#repeaters.add(first);
+    } else if (this.#isBrief && candidates.some((id) => this.#canWin(view, id))) {
+      // A brief account has room for one round.
+      for (const { id } of view.replicas) {
+        this.#repeaters.add(id);
+      }
     }
     return [{ kind: "no_winner", candidates, term }];
+  }
+
+  /** True for a fact that a brief account omits. */
+  #isDetail(fact: ElectionFact, view: View): boolean {
+    switch (fact.kind) {
+      case "vote":
+      case "asks_again":
+      case "no_winner":
+        return true;
+      case "campaign":
+        return fact.rivals.length > 0 || !this.#canWin(view, fact.candidate);
+      case "refusal":
+        return !("log_out_of_date" in fact.reason);
+      default:
+        return false;
+    }
+  }
+
+  /** True if a replica reaches a majority whose logs are no more up to date than its own is (§5.4.1), or can become. */
+  #canWin(view: View, id: number): boolean {
+    const replica = view.replicas[id - 1];
+    if (!replica || !isViable(view, id)) {
+      return false;
+    }
+    const voters = view.replicas
+      .filter((it) => areLinked(view, id, it.id) && moreUpToDate(replica, it) === replica)
+      .map((it) => it.id);
+    return this.#mayCatchUp || isMajority(talliesOf(replica.membership, voters));
   }
 }
 
@@ -253,6 +321,18 @@ export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
     .filter(({ id }) => !isOutsider(view, id))
     .sort((one, other) => other.term - one.term)
     .find(mayWin);
+}
+
+/** True if the leader still works, and a candidate with a newer term has just become able to reach the others. */
+function isDisrupted({ before, view }: Change): boolean {
+  const [leader] = leadersIn(view);
+  return (
+    leader !== undefined &&
+    isViable(view, leader.id) &&
+    view.replicas
+      .filter((it) => isCampaigning(it) && it.term > leader.term)
+      .some(({ id }) => isViable(view, id) && !isViable(before, id))
+  );
 }
 
 export function isCampaigning({ role }: ReplicaView): boolean {

@@ -60,7 +60,7 @@ export type CampaignCause = "timer" | "action" | "message";
 export type ElectionFact =
   | ({ kind: "campaign"; cause: CampaignCause; rivals: number[] } & Campaign)
   | ({ kind: "asks_again" } & Campaign)
-  | { kind: "pre_vote" | "hopeless" | "powerless" | "removed"; candidate: number }
+  | { kind: "pre_vote" | "hopeless" | "blocks" | "powerless" | "removed"; candidate: number }
   | ({ kind: "vote"; voters: number[]; tallies: readonly Tally[] } & Campaign)
   | ({ kind: "refusal"; voter: number; reason: Exclude<VoteDecision, "granted"> } & Campaign)
   | { kind: "no_winner"; candidates: number[]; term: number }
@@ -156,12 +156,17 @@ export function isViable(view: View, id: number | undefined): boolean {
 }
 
 /** True if two replicas run, and messages pass between them in both directions. */
-export function areLinked({ replicas, cuts, clogs }: View, one: number, other: number): boolean {
-  const ends = [one, other];
+export function areLinked(view: View, one: number, other: number): boolean {
   return (
-    ends.every((id) => replicas[id - 1]?.status === "running") &&
-    ![...cuts, ...clogs].some(({ from, to }) => ends.includes(from) && ends.includes(to))
+    [one, other].every((id) => view.replicas[id - 1]?.status === "running") &&
+    canSend(view, one, other) &&
+    canSend(view, other, one)
   );
+}
+
+/** True if the link is neither cut nor clogged in this direction. */
+export function canSend({ cuts, clogs }: View, sender: number, receiver: number): boolean {
+  return ![...cuts, ...clogs].some(({ from, to }) => from === sender && to === receiver);
 }
 
 /** True if a replica is no member. One that was removed may not know it, and start elections that the others ignore. */
@@ -182,6 +187,10 @@ export function examplesIn({ replicas }: View): number {
 /** Counts how often each subject has been reported, so that a round that repeats is reported once. */
 export class Mentions {
   readonly #counts = new Map<string, number>();
+
+  has(subject: readonly unknown[]): boolean {
+    return this.#counts.has(subject.join());
+  }
 
   /** Counts a mention, and returns true unless the subject has had its share. */
   tryAdd(subject: readonly unknown[], timesMax = 1): boolean {

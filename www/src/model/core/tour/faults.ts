@@ -2,6 +2,7 @@
 import type { Action, Notice, TraceEvent, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
+import type { RunningWorld } from "../world/running-world.js";
 import { contenderIn, Elections, isCampaigning } from "./elections.js";
 import {
   type Availability,
@@ -17,6 +18,8 @@ import {
 } from "./facts.js";
 import { memberFacts } from "./members.js";
 import { Repairs } from "./repairs.js";
+
+type Scenario = RunningWorld["scenario"];
 
 /** The actions that change which replicas can reach each other. */
 const FAULTS: readonly Tag<Action>[] = [
@@ -75,7 +78,7 @@ export class FaultReporter implements Reporter {
   followedMessages: readonly MessageInFlight[] = [];
   stopsUs: readonly number[] = [];
   isOver = true;
-  readonly #tickUs: number;
+  readonly #scenario: Scenario;
   readonly #repairs = new Repairs();
   #elections: Elections | undefined;
   #settledUs = 0;
@@ -89,8 +92,8 @@ export class FaultReporter implements Reporter {
   /** True if the last report still expected a winner. */
   #wasAwaiting = false;
 
-  constructor(tickUs: number) {
-    this.#tickUs = tickUs;
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
   }
 
   get hasFault(): boolean {
@@ -99,7 +102,8 @@ export class FaultReporter implements Reporter {
 
   report(change: Change): Fact[] {
     const { world, before, view, notices, flight } = change;
-    const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
+    const { timing, candidates_catch_up } = this.#scenario;
+    const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * timing.tick_us;
     const actions = notices.flatMap((notice) => actionIn(notice) ?? []).filter(hasConsequences);
     const facts = this.#faults(actions, change, timeoutUs);
     if (!this.#elections && view.events === before.events) {
@@ -117,7 +121,7 @@ export class FaultReporter implements Reporter {
     const endsCalm = hasCampaign && view.now_us > this.#campaignUs + QUIET_TIMEOUTS * timeoutUs;
     this.#campaignUs = hasCampaign ? view.now_us : this.#campaignUs;
     if (!this.#elections || actions.length > 0 || endsCalm) {
-      this.#elections = new Elections(before, flight);
+      this.#elections = new Elections(before, flight, candidates_catch_up);
       this.#repairs.renew();
     }
     facts.push(

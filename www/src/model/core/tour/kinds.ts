@@ -99,6 +99,7 @@ export const KINDS: Table = {
   no_winner: { motion: "rests", marks: (it) => replicas(...it.candidates) },
   more_elections: { motion: "rests", marks: nothing },
   hopeless: { motion: "rests", marks: candidate },
+  blocks: { motion: "rests", marks: candidate },
   removed: { motion: "rests", marks: candidate },
   elected: { motion: "rests", endsStory: true, marks: voters },
   powerless: { motion: "rests", marks: candidate },

@@ -114,8 +114,9 @@ export class LiveTour implements Flow {
 
   ended(): void {
     // A reader who skips a request does not want the next one in full.
-    if (this.#request) {
-      this.#topics.add(this.#topic, this.#uses.live.frame?.view.events ?? 0);
+    const { frame } = this.#uses.live;
+    if (this.#request && frame) {
+      this.#topics.add(this.#topic, frame.view.events);
     }
     this.#owner.ended();
   }
@@ -236,10 +237,15 @@ export class LiveTour implements Flow {
     const sent = this.#run.latest(view.now_us, (action) =>
       "request" in action ? action.request : undefined,
     );
-    this.#topic =
-      "get" in request.operation ? tagOf(sent?.reads ?? view.protocol.reads ?? "log") : "write";
+    const reads =
+      "get" in request.operation ? (sent?.reads ?? view.protocol.reads ?? { log: {} }) : undefined;
+    this.#topic = reads ? tagOf(reads) : "write";
+    // A follower redirects every request but these reads.
+    const isForFollowers = reads && "read_index" in reads && reads.read_index.followers;
+    const isRoutine =
+      this.#topics.has(this.#topic) && (isForFollowers || request.asked === view.leader);
     const timeoutUs = this.#run.scenario.clients.request_timeout_us;
-    this.#request = new RequestReporter(request, timeoutUs, this.#topics.has(this.#topic));
+    this.#request = new RequestReporter(request, timeoutUs, isRoutine);
   }
 
   #chooseFaults(view: View, notices: readonly Notice[]): void {
@@ -249,7 +255,7 @@ export class LiveTour implements Flow {
     if (this.#captions || isImpatient) {
       this.#faults = undefined;
     } else {
-      this.#faults ??= new FaultReporter(this.#run.scenario.timing.tick_us);
+      this.#faults ??= new FaultReporter(this.#run.scenario);
     }
   }
 

@@ -66,6 +66,10 @@ export function notesAfter(fact: Fact, world: Simulation, view: View): Note[] {
   ) {
     return [];
   }
+  // A note must not delay a repair.
+  if (followers.some(({ log }) => log.last_index < leader.log.last_index - 1)) {
+    return [];
+  }
   return world
     .replica(leader.id, ENTRIES_IN_SIGHT)
     .entries.filter((it) => it.term === leader.term && !it.command && !it.membership)

@@ -97,11 +97,19 @@ export class Repairs {
           IS_REPLY[kind] ? from === id && to === leader.id : from === leader.id && to === id,
         ),
     );
-    const sent = this.followedMessages.find(({ kind }) => kind === "append_entries");
-    if (sent && this.#mentions.tryAdd(["sends"])) {
+    const mismatches = awaited.flatMap(({ id }) => this.#mismatch(id, change));
+    // Entries that leave a gap will be rejected, and the sentence about that mismatch stands for the sending too.
+    const sent = this.followedMessages.find(
+      ({ to, kind, body }) =>
+        kind === "append_entries" &&
+        typeof body === "object" &&
+        "append_entries" in body &&
+        body.append_entries.prev_log.index <= (view.replicas[to - 1]?.log.last_index ?? 0),
+    );
+    if (sent && !this.#mentions.has(["mismatch"]) && this.#mentions.tryAdd(["sends"])) {
       facts.push({ kind: "sends", replica: sent.to, leader: leader.id });
     }
-    return [...awaited.flatMap(({ id }) => this.#mismatch(id, change)), ...facts];
+    return [...mismatches, ...facts];
   }
 
   #logChange({ what }: Notice, { before, view }: Change): FaultFact[] {

@@ -66,10 +66,10 @@ export class Replay {
   }
 
   #seek(us: number): void {
-    const { timing, clients } = this.run.scenario;
+    const { clients } = this.run.scenario;
     this.pacer = new Pacer();
     this.#reporters = [
-      new FaultReporter(timing.tick_us),
+      new FaultReporter(this.run.scenario),
       new RequestReporter(this.#request, clients.request_timeout_us),
     ];
     this.run.seek({ to: { time_us: us } });

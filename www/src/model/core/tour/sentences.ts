@@ -161,6 +161,7 @@ function electionText(fact: ElectionFact): string {
     case "powerless":
       return say(words.powerless, { leader: candidate });
     case "pre_vote":
+    case "blocks":
     case "removed":
     case "hopeless":
       return say(words[fact.kind], { candidate });

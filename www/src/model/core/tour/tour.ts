@@ -208,13 +208,19 @@ export class Tour {
     const isElsewhere =
       branch !== before.branches?.shown &&
       before.branches?.branches.some(({ id }) => id === branch);
-    if (after.told && (changes("run") || isElsewhere)) {
+    if (after.told && isElsewhere) {
       store.set({ told: undefined });
     }
     if (changes("run") && after.run) {
+      const { keptEvents } = after.run;
       after.run.scripted = () => this.on("skip");
+      this.#topics.forgetFrom(keptEvents);
+      store.set({
+        told: keptEvents > 0 ? after.told?.filter((it) => it.events <= keptEvents) : undefined,
+      });
     } else if (changes("run")) {
-      this.#moved();
+      this.voice.clear();
+      this.on("move");
     }
     // A message takes the line, and with it the button “Skip”. A menu acts on the present.
     const isCovered = after.playing && after.statusLine && changes("statusLine");

@@ -105,6 +105,8 @@ export class RunningWorld {
   scripted: () => void = () => undefined;
   /** The interventions with which the world was opened. @internal */
   openedActions: Interventions;
+  /** The number of events that the world shares with the one that it has replaced, as after “Undo”. @internal */
+  keptEvents = 0;
   /** The error with which the core failed, if it failed during a call on this world. */
   cause: unknown;
 
