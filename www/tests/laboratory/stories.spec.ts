@@ -120,6 +120,16 @@ test("a follower that has missed a put rejoins within 30 s, with one refusal and
   }
 });
 
+test("a faster speed misses no vote, although the ballots are no longer slow when it arrives", ({
+  lab,
+}) => {
+  begin(lab, { replicas: 5, seed: 1 });
+  lab.controller.pace.speed = 1 / 2;
+  expect(kinds(after(lab, { isolate: { replica: 2 } }, "elected"))).toBe(
+    "fault campaign vote elected",
+  );
+});
+
 test("an election that the reader starts against a working leader is told in full", ({ lab }) => {
   begin(lab);
   expect(kinds(after(lab, { time_out: { replica: 4 } }, "elected"))).toBe(

@@ -120,7 +120,7 @@ export class Pacer {
       return us;
     }
     // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
-    const stopsUs = [...this.#stopsUs, ...this.followedMessages.map(endUs)].filter(
+    const stopsUs = [...this.#stopsUs, ...this.#followedMessages.map(endUs)].filter(
       (atUs) => atUs > us,
     );
     const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
