@@ -13,6 +13,7 @@ fn main() {
         generate::write(name, &list);
     }
     for subject in [
+        "deaf",
         "phrases",
         "refused",
         "statements",

@@ -104,7 +104,7 @@
 //! | `network`, `client` | messages in flight; the clients that send requests |
 //! | [`why`] | explanations of the current state, derived from Raft's rules |
 //! | `checkers`, `watchdog` | safety checks; liveness checks |
-//! | `stranded` | followers that have less of the log than they acknowledged |
+//! | `stranded`, `deaf` | followers that have less of the log than they acknowledged; candidates that send but cannot hear |
 //! | [`view`] | the state as shown to an observer, and the [trace](view::trace) of past events |
 //! | [`goal`] | conditions on a run, for lessons |
 //! | [`causality`] | the graph of causes and effects between the events in part of a run |
@@ -125,6 +125,7 @@
 pub mod causality;
 mod checkers;
 mod client;
+mod deaf;
 mod digest;
 mod footprint;
 pub mod goal;

@@ -10,6 +10,7 @@ use raftarium_sentence::{Join, Text, sentence};
 use super::Past;
 use super::reach::Reach;
 use super::sight::WorldSight;
+use crate::deaf::DeafCandidate;
 use crate::server::Volatile;
 use crate::stranded::StrandedFollower;
 use crate::text::{seconds, some_leader, ticks};
@@ -67,6 +68,8 @@ pub(super) fn no_leader(
     let denials: Vec<Denial<'_>> = denials.take(REASONS_MAX).collect();
     let denied = denials.iter();
     said.extend(denied.filter_map(|it| denied_by(it.voter.id(), &it.decision)));
+    let deaf = DeafCandidate::all(world.servers, world.network, world.now_us);
+    said.extend(deaf.first().map(DeafCandidate::text));
     // Settings that contribute to the stall.
     if let Some(leader) = kept_by_pre_vote_alone(reach, &denials) {
         said.push(sentence!(pre_vote_alone, leader));

@@ -13,6 +13,7 @@ use super::words::{
 };
 use super::{Explanation, vote};
 use crate::causality::Trail;
+use crate::deaf::DeafCandidate;
 use crate::server::{Server, Volatile};
 use crate::text::{as_sentence, seconds, ticks};
 use crate::view::{RoleKind, Status};
@@ -38,9 +39,17 @@ pub(super) fn why(world: &World, server: &Server) -> Explanation {
         Role::PreCandidate(it) => campaigns(world, &volatile.replica, it, true),
         Role::Follower(_) => follows(world, server, volatile),
     };
+    let deaf = deaf_candidates(world)
+        .into_iter()
+        .find(|candidate| candidate.id == id || candidate.supporters.contains(&id));
     with_stranded(world, id, why)
+        .needs(deaf.map(|candidate| candidate.text()))
         .needs(removed(world, server))
         .needs(rate(server).map(|rate| sentence!(clock, id, rate)))
+}
+
+fn deaf_candidates(world: &World) -> Vec<DeafCandidate> {
+    DeafCandidate::all(&world.servers, &world.network, world.now_us())
 }
 
 /// Extends the explanation `why` if the replica has lost acknowledged entries that its leader will not send
@@ -286,9 +295,12 @@ pub(super) fn cluster(world: &World) -> Explanation {
         .filter(|voters| !voters.is_quorum() && !replicas.clone().any(can_win));
     let Some(voters) = too_few else {
         let is_campaigning = |it: &&Server| it.role() != RoleKind::Follower;
-        let why = Explanation::new(as_sentence(no_leader))
-            .by("§5.2")
-            .needs(needs);
+        let mut why = Explanation::new(as_sentence(no_leader)).by("§5.2");
+        if let Some(deaf) = deaf_candidates(world).first() {
+            let links = hindrances(world, deaf.id, &deaf.unheard).clauses;
+            why = why.then(deaf.text()).needs(sentences(links));
+        }
+        let why = why.needs(needs);
         return match world.servers.iter().find(is_campaigning) {
             Some(server) => why.from(Trail::Role(server.id())),
             None => why,

@@ -165,6 +165,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         let leader = facts.view.leader.expect("a leader knows it");
         !facts.memory(leader).membership().contains(said.replica(0))
     }),
+    ("@'s vote requests reach @", |facts, said| {
+        let candidate = facts.seen(said.replica(0));
+        let links = facts.view.cuts.iter().chain(&facts.view.clogs);
+        let is_reached = |&voter: &ReplicaId| {
+            let mut links = links.clone();
+            facts.runs(voter) && !links.any(|link| (link.from, link.to) == (candidate.id, voter))
+        };
+        candidate.role == RoleKind::Candidate && said.replicas(1).iter().all(is_reached)
+    }),
+    ("@ have voted for @, which keeps asking", |facts, said| {
+        let candidate = facts.seen(said.replica(1));
+        said.replicas(0).into_iter().all(|voter| {
+            facts.seen(voter).voted_for == Some(candidate.id) && !candidate.votes.contains(&voter)
+        })
+    }),
     // Timers.
     ("its election timer has run # of # tick", |facts, said| {
         let id = facts

@@ -5,6 +5,7 @@ mod broken;
 mod catching_up;
 mod clients;
 mod commands;
+mod deaf;
 mod disks;
 mod door;
 mod leases;
