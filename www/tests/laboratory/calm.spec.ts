@@ -248,6 +248,23 @@ test("scenarios are found by their words", async ({ sharedPage: page }) => {
   await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
 });
 
+test("the search offers a demonstration of each basic feature first", async ({
+  sharedPage: page,
+}) => {
+  const list = await openMenu(await openPage(page), "Scenario:");
+  for (const [name, queries] of Object.entries({
+    "replicated-put": ["put", "get", "redirect", "redirects", "commit", "quorum"],
+    "first-election": ["election", "elections"],
+    "lost-answer": ["retry", "retries"],
+    batching: ["batch", "Batching"],
+  })) {
+    for (const query of queries) {
+      await list.getByRole("searchbox").fill(query);
+      await expect(list.locator("button[value]").first(), query).toHaveAttribute("value", name);
+    }
+  }
+});
+
 test("the narration of a lost value is read as it plays, and its banner covers nothing", async ({
   sharedPage: page,
 }) => {

@@ -38,7 +38,7 @@ const topics = (): readonly Topic[] => [
   { title: words.clients, names: ["lost-answer", "request-without-leader", "session-expiry"] },
   { title: words.reads, names: ["read-index", "lease-read", "stale-lease"] },
   { title: words.the_cluster_changes, names: ["membership-change", "remove-the-leader"] },
-  { title: words.many_and_fast, names: ["big-cluster", "pipelining", "quorum-first"] },
+  { title: words.many_and_fast, names: ["big-cluster", "batching", "pipelining", "quorum-first"] },
 ];
 
 /** The scenarios about broken rules, grouped by the harm that results. */

@@ -101,9 +101,7 @@ export class RaftScenarios extends Part {
   #top() {
     const { query } = this;
     const all = this.isOpen ? chaptersOf(this.controller.state.shipped) : [];
-    const found = query
-      ? searchScenarios(all, query, this.#narrations()).flatMap(({ scenarios }) => scenarios)
-      : undefined;
+    const found = query ? searchScenarios(all, query, this.#narrations()) : undefined;
     const count = found?.length;
     return html`<input
         class="line"

@@ -409,6 +409,20 @@ fn quorum_first() {
 }
 
 #[test]
+fn batching() {
+    let mut show = Show::of("batching");
+    show.at(400_000);
+    let mut sizes = Vec::new();
+    show.watch(SECOND, |message| {
+        if message.to == Endpoint::Replica(R2) && message.entries > 0 {
+            sizes.push(message.entries);
+        }
+    });
+    assert_eq!(sizes, [1, 3]);
+    assert_eq!(show.answers(0, SECOND).len(), 4);
+}
+
+#[test]
 fn pipelining() {
     let mut show = Show::of("pipelining");
     let waiting = show.at(4 * SECOND);
