@@ -16,7 +16,7 @@ import {
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
 
-const CONTROLS_MAX = { closed: 31, open: 37 };
+const CONTROLS_MAX = { closed: 34, open: 40 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on

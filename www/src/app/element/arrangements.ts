@@ -120,7 +120,8 @@ function topRow(controller: Controller, plan: Plan) {
       ${full ? html`<raft-view-menu .controller=${controller} .tabbed=${tabbed}></raft-view-menu>` : nothing}
       ${full || tabbed ? html`<raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>` : nothing}
       <raft-share .controller=${controller}></raft-share>
-      ${full && tabbed ? explain : helpButton(controller)}
+      ${isOnTop(plan) && tabbed ? helpButton(controller, "quiet") : nothing}
+      ${full && tabbed ? explain : helpButton(controller, "plain")}
       ${isOnTop(plan) ? sentence : nothing}`,
     column: html`${sentence}${picker}${explain}${moreMenu(controller, plan)}`,
     phone: html`${full ? sentence : picker}${moreMenu(controller, plan)}`,
@@ -143,8 +144,8 @@ function explainButton(controller: Controller, width: WidthKind) {
   </button>`;
 }
 
-function helpButton(controller: Controller) {
-  return html`<button class="how plain" aria-haspopup="dialog" @click=${() => controller.showHelp("how")}>${COMMANDS.help.label()}</button>`;
+function helpButton(controller: Controller, look: "plain" | "quiet") {
+  return html`<button class="how ${look}" aria-haspopup="dialog" @click=${() => controller.showHelp("how")}>${COMMANDS.help.label()}</button>`;
 }
 
 function moreMenu(controller: Controller, { controls, full, tabbed, width }: Plan) {
@@ -177,14 +178,15 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
     </div>`;
 }
 
-/** Returns the form's row, and in an embedded cluster the line below it. */
+/** Returns the form's row, which has the faults on our own site, and in an embedded cluster the line below it. */
 function messageRows(controller: Controller, plan: Plan) {
   const { parts, full, tabbed, width } = plan;
   const showsStage = hasStage(parts) && (!full || isOnStage(controller.state.stageMode));
+  const help = full && tabbed && width === "window" ? helpButton(controller, "plain") : nothing;
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
-      ${full && tabbed && width === "window" ? helpButton(controller) : nothing}
+      ${isOnTop(plan) ? html`<raft-faults .controller=${controller}></raft-faults>` : help}
     </div>
     ${isOnTop(plan) ? nothing : lineRow(controller, plan)}
   </div>`;

@@ -67,8 +67,8 @@ export const laboratoryLayout = css`
   .messages .requests:not(:has(*)) {
     display: none;
   }
-  /* A comparison shows its own runs, so the form and the timeline do not apply. */
-  [data-comparing] ~ * :is(raft-client-form, raft-timeline) {
+  /* A comparison shows its own runs, so the form, the faults and the timeline do not apply. */
+  [data-comparing] ~ * :is(raft-client-form, raft-faults, raft-timeline) {
     display: none;
   }
   /* Dialogs take no room in the layout. */
@@ -200,7 +200,7 @@ export const laboratoryLayout = css`
     /* Keep “Play” on one screen with the stage, as far as the stage's least height allows. */
     .laboratory.full raft-stage {
       --_other-rows: 15.75rem;
-      flex-basis: calc(min(var(--_good-height, 33rem), 100svh - var(--_other-rows)) - var(--_form-growth, 0px));
+      flex-basis: calc(min(var(--_good-height, 33rem), 100svh - var(--_other-rows)) + var(--_added-height, 0px) - var(--_form-growth, 0px));
     }
     .laboratory.full raft-flaw[shown] + raft-stage {
       --_other-rows: 19.25rem;

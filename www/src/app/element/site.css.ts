@@ -2,6 +2,17 @@
 import { css } from "lit";
 import { COLUMN, PHONE, WINDOW } from "../../cluster/ui/styles/widths.css.js";
 
+/** The rules for a window that has no room for the buttons for faults. */
+const withoutFaults = css`
+  .laboratory.site {
+    --_invitation: initial;
+    --_heal-on-stage: initial;
+  }
+  raft-faults {
+    display: none;
+  }
+`;
+
 export const siteLayout = css`
   .laboratory.site {
     /* The share in rem lets zooming enlarge the text. */
@@ -10,6 +21,11 @@ export const siteLayout = css`
     --_reserved-lines: 2;
     --_line-row: calc(var(--_reserved-lines) * 1.2 * var(--_sentence-size) + 0.25rem);
     --_top-row: var(--_line-row);
+    /* The height that the buttons for faults add, if they have a row of their own. */
+    --_faults-row: 0px;
+    /* Those buttons replace the invitation to crash a replica, and the stage's button that heals. */
+    --_invitation: none;
+    --_heal-on-stage: none;
   }
   .site .top .line {
     position: relative;
@@ -42,6 +58,7 @@ export const siteLayout = css`
     z-index: 1;
     align-self: start;
     max-height: none;
+    background: color-mix(in srgb, var(--_accent) 12%, var(--_ground));
   }
   .site .line .banner {
     position: absolute;
@@ -52,13 +69,29 @@ export const siteLayout = css`
     font-size: max(0.75rem, 0.7em);
   }
   .site.sided > .sides[data-panel="opened"] {
-    --_lower-rows: calc(var(--_button) + var(--_time-row) + 3.5 * var(--_gap));
+    --_lower-rows: calc(var(--_button) + var(--_faults-row) + var(--_time-row) + 3.5 * var(--_gap));
+  }
+  .site .requests {
+    flex-wrap: wrap;
+    /* The buttons for faults stay in place if the form wraps. */
+    align-items: end;
+    justify-content: start;
+    gap: var(--_gap) 0.5rem;
+  }
+  .site raft-client-form {
+    flex-basis: 20rem;
+  }
+  raft-faults {
+    --_target: var(--_button);
+    flex: 0 1 23rem;
+    min-height: var(--_button);
   }
   /* A phone on its side has no room for the larger buttons of a touch screen. */
   @media (height < 27em) {
     .laboratory.site {
       --_target: 2rem;
       --_gap: 0.125rem;
+      --_added-height: var(--freed-height);
     }
   }
   @container ${WINDOW} {
@@ -77,24 +110,60 @@ export const siteLayout = css`
     }
   }
   @container ${COLUMN} and (width < 50rem) {
-    .laboratory.site {
-      --_reserved-lines: 3;
+    @media (height >= 27em) {
+      .laboratory.site {
+        --_reserved-lines: 3;
+      }
+    }
+  }
+  @container not ${WINDOW} {
+    /* In a narrow window, the answer to a request needs the form's row. */
+    @media (height >= 34em) {
+      .laboratory.site {
+        --_faults-row: calc(var(--_button) + var(--_gap));
+      }
+      .site raft-client-form {
+        flex-basis: 100%;
+      }
+    }
+  }
+  @container (width < 45rem) {
+    @media (height < 34em) {
+      ${withoutFaults}
     }
   }
   @container ${PHONE} {
+    @media (height < 50em) {
+      ${withoutFaults}
+    }
+    raft-faults {
+      flex-grow: 1;
+    }
     .laboratory.site {
-      --_sentence-size: 0.8125rem;
       --_aside-size: 0.75rem;
-      --_reserved-lines: 3;
+      --_reserved-lines: 4;
+      /* The picture stops growing until the buttons fit, so that it is never lower on a higher screen. */
+      --_faults-row: clamp(0px, 100svh - 47rem, var(--_button) + var(--_gap));
+      /* The page scrolls, so the form keeps its place only if the picture grows by the height of the welcome that has left. */
+      --_added-height: var(--freed-height);
+    }
+    .site raft-stage[hidden] + * {
+      flex-basis: calc(26rem + var(--_added-height, 0px));
+    }
+    /* The button “Skip” has margins enough. */
+    .site .top .line > raft-now[waits] {
+      column-gap: 0;
+      padding-inline-end: 0;
     }
     .site raft-situation[long] + raft-now:not([tells]) {
       display: none;
     }
     .laboratory.site raft-stage {
-      --_other-rows: calc(13.25rem + var(--welcome-height, 0px));
+      --_site-rows: calc(10rem + var(--_top-row) + var(--_faults-row) + var(--welcome-height, 0px));
+      --_other-rows: var(--_site-rows);
     }
     .laboratory.site raft-flaw[shown] + raft-stage {
-      --_other-rows: calc(16.75rem + var(--welcome-height, 0px));
+      --_other-rows: calc(var(--_site-rows) + 3.5rem);
     }
   }
 `;

@@ -29,6 +29,9 @@ export class RaftPartition extends Part {
         padding-inline: 0.5rem;
         pointer-events: auto;
       }
+      .heal {
+        display: var(--_heal-on-stage, inline-flex);
+      }
       [data-choosing] {
         border-radius: 10px;
         background: var(--_surface);
@@ -115,7 +118,7 @@ export class RaftPartition extends Part {
 
   #heal() {
     const label = COMMANDS.healAll.label();
-    return html`<button aria-label=${label} title=${label} @click=${() => COMMANDS.healAll.run(this.controller)}>
+    return html`<button class="heal" aria-label=${label} title=${label} @click=${() => COMMANDS.healAll.run(this.controller)}>
       <span class="long">${label}</span><span class="short">${actions.heal_verb}</span>
     </button>`;
   }

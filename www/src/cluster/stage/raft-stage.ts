@@ -147,7 +147,8 @@ export class RaftStage extends Part {
     if (this.#stage && this.clientWidth > 0) {
       this.#fitted = replicas;
       const frame = this.offsetHeight - this.clientHeight;
-      this.style.setProperty("min-height", `${this.#stage.heightFor(replicas) + frame}px`);
+      const least = this.#stage.heightFor(replicas) + frame;
+      this.style.setProperty("min-height", `calc(${least}px + var(--_added-height, 0px))`);
       this.style.setProperty("--_good-height", `${this.#stage.goodHeightFor(replicas)}px`);
     }
   }

@@ -2,6 +2,7 @@
 
 import { RaftClientForm } from "../../../cluster/controls/client-form.js";
 import { RaftEventList } from "../../../cluster/controls/event-list.js";
+import { RaftFaults } from "../../../cluster/controls/faults.js";
 import { RaftFlaw } from "../../../cluster/controls/flaw.js";
 import { RaftLinkField } from "../../../cluster/controls/link-field.js";
 import { RaftShare } from "../../../cluster/controls/share.js";
@@ -25,6 +26,7 @@ export const PARTS = {
   "raft-action-menu": RaftActionMenu,
   "raft-branches": RaftBranches,
   "raft-client-form": RaftClientForm,
+  "raft-faults": RaftFaults,
   "raft-flaw": RaftFlaw,
   "raft-link-field": RaftLinkField,
   "raft-more-menu": RaftMoreMenu,
