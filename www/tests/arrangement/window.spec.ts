@@ -9,7 +9,7 @@ test("the sentence, the stage, the form and Play are in sight together, and a se
   const cluster = await openAsVisitor(page, "");
   const sentence = cluster.locator("raft-now .paced");
   const stage = cluster.locator("raft-stage");
-  for (const [width, height] of [
+  const sizes = [
     [844, 390],
     [853, 480],
     [932, 430],
@@ -17,7 +17,18 @@ test("the sentence, the stage, the form and Play are in sight together, and a se
     [360, 740],
     [1280, 720],
     [1920, 1080],
-  ] as const) {
+  ] as const;
+  const parts = [stage, button(cluster, "Put"), button(cluster, "Play")];
+  await goTo(cluster, 500_000);
+  for (const [width, height] of sizes) {
+    await page.setViewportSize({ width, height });
+    for (const part of [page.locator(".welcome"), ...parts]) {
+      await expect(part, `${width}×${height}`).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+  // The first request ends the welcome, whose room goes to the stage.
+  await button(cluster, "Put").click();
+  for (const [width, height] of sizes) {
     await page.setViewportSize({ width, height });
     await call(cluster, ({ controller }) => controller.open("first-election"));
     await goTo(cluster, 500_000);
@@ -27,7 +38,7 @@ test("the sentence, the stage, the form and Play are in sight together, and a se
     await laidOut(cluster);
     await expect(cluster.locator("raft-situation")).toBeHidden();
     expect(await boxOf(stage)).toEqual(before);
-    for (const part of [sentence, stage, button(cluster, "Put"), button(cluster, "Play")]) {
+    for (const part of [sentence, ...parts]) {
       await expect(part, `${width}×${height}`).toBeInViewport({ ratio: 0.99 });
     }
     const box = await boxOf(sentence);
@@ -44,6 +55,26 @@ test("the sentence, the stage, the form and Play are in sight together, and a se
     return [1, 2].map((id) => marks?.names(id));
   });
   expect(isMarked).toEqual([false, true]);
+});
+
+test("the sentence has at least 15 px, and a larger window never has a smaller one", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openAsVisitor(page);
+  const found: { width: number; height: number; px: number }[] = [];
+  for (const width of [360, 577, 896, 1281, 1920]) {
+    for (const height of [390, 544, 721, 1080]) {
+      await page.setViewportSize({ width, height });
+      // The line is replaced when the arrangement changes.
+      const px = await call(cluster, ({ shadowRoot }) =>
+        Number.parseFloat(getComputedStyle(shadowRoot?.querySelector(".line") as Element).fontSize),
+      );
+      const smaller = found.filter((it) => it.width <= width && it.height <= height);
+      const least = Math.max(15, ...smaller.map((it) => it.px));
+      expect(px, `${width}×${height}`).toBeGreaterThanOrEqual(least);
+      found.push({ width, height, px });
+    }
+  }
 });
 
 test("at 400 %, a lesson scrolls as one page", async ({ page }) => {

@@ -275,8 +275,8 @@ export class AddressBar {
 
   #put(fragment: string, how = this.#next): void {
     this.#written = fragment;
-    // A reload must not take the welcome from a newcomer.
-    const isFirstVisit = document.body.classList.contains("first-visit");
+    // A reload must not take the welcome from a newcomer who has only looked.
+    const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
     history[how]({ isFirstVisit }, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }

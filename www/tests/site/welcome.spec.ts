@@ -1,0 +1,64 @@
+/** The welcome gives its room to the picture once the newcomer acts. */
+import { call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js";
+import { boxOf } from "../looks.js";
+
+for (const [width, height, name] of [
+  [1366, 768, "Crash R2"],
+  [740, 360, "Cut off R2"],
+  [360, 740, "Put"],
+  [360, 600, "Put"],
+  [412, 1000, "Get x"],
+] as const) {
+  test(`at ${width}×${height}, “${name}” ends the welcome, and no control moves`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const cluster = await openAsVisitor(page, "");
+    const welcome = page.locator(".welcome");
+    const stage = cluster.locator("raft-stage");
+    await goTo(cluster, 500_000);
+    const row = await boxOf(cluster.locator(".requests"));
+    const room = (await boxOf(stage)).height + (await boxOf(welcome)).height;
+    await cluster.getByRole("button", { name, exact: true }).click();
+    await expect(welcome).toBeHidden();
+    await laidOut(cluster);
+    expect((await boxOf(cluster.locator(".requests"))).y).toBeCloseTo(row.y, 0);
+    expect((await boxOf(stage)).height).toBeCloseTo(room, 0);
+    expect(room / height).toBeGreaterThanOrEqual(0.6);
+  });
+}
+
+test("the welcome outlasts a setting and an open menu, and then stays away", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "");
+  const welcome = page.locator(".welcome");
+  await goTo(cluster, 500_000);
+  await call(cluster, ({ controller }) => {
+    controller.attempt({ set_clock: { replica: 1, rate_ppm: 900_000 } });
+  });
+  await expect(welcome).toBeVisible();
+  await call(cluster, ({ controller }) => {
+    controller.openMenu({ kind: "replica", id: 1 });
+    controller.attempt({ crash: { replica: 2 } });
+  });
+  await expect(cluster.locator("raft-action-menu")).toBeVisible();
+  await expect(welcome).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(welcome).toBeHidden();
+  await page.reload();
+  await expect(cluster.getByRole("button", { name: "Restart R2" })).toBeVisible();
+  await expect(welcome).toBeHidden();
+});
+
+test("after the welcome and the note on the translation have left, “Learn” opens lesson 1", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const cluster = await openAsVisitor(page, "?lang=zh-Hans");
+  await expect(page.locator(".translation-note")).toBeVisible();
+  await cluster.locator("button.verb").first().click();
+  await expect(page.locator(".welcome")).toBeHidden();
+  expect((await boxOf(cluster.locator("raft-stage"))).height / 768).toBeGreaterThanOrEqual(0.6);
+  await page.locator('nav a[href="#learn"]').click();
+  await expect(page).toHaveURL(/#learn\.lesson-1$/);
+  await expect(page.locator(".translation-note")).toBeVisible();
+});
