@@ -1,4 +1,5 @@
 import { defineConfig, type Plugin } from "vite";
+import { pageBanner } from "./packaging/banner.mjs";
 import { BUNDLER_CHECKS, CONSTANTS } from "./packaging/constants.mjs";
 import { examplePage } from "./packaging/example.mjs";
 import { firstPicture } from "./packaging/first-picture.mjs";
@@ -35,6 +36,7 @@ export default defineConfig(({ mode }) => ({
     minifiedStyles(),
     languages("site"),
     firstPicture(),
+    pageBanner(),
     examplePage(mode !== "one-core"),
     laterJudge(),
     restOfSite(),

@@ -5,6 +5,7 @@ import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, statSync, writ
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { showsChinese } from "./languages.mjs";
+import { licencesNamedIn } from "./licences.mjs";
 import { checksPlugin } from "./plugin.mjs";
 import { serve } from "./serve.mjs";
 
@@ -61,6 +62,7 @@ export async function suppliesScriptToMdBook(browser, tools) {
     return statSync(script).mtimeMs;
   };
   assert.equal(build(), build(), "a second write would make `mdbook serve` build for ever");
+  licencesNamedIn(join(site, "book/raftarium_files"));
 
   const page = await browser.newPage();
   for (const name of ["index.html", "week/tag.html"]) {

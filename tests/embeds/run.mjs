@@ -25,6 +25,7 @@ import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
+import { checkLicences } from "./licences.mjs";
 import { matchesProgram } from "./node-command.mjs";
 import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
@@ -95,6 +96,7 @@ const SYSTEMS = {
       (/(strict|sandbox|raftarium)\.html/.test(page.url()) || (everyCase && page.url().endsWith("frame.html"))) &&
       useEverything(frameOf(page)),
     async more(browser, address, site) {
+      checkLicences(shipped);
       await answersMessages(browser, address);
       await usesLanguageFile(browser, site);
       await firstOfTwoWins(browser, address, site);

@@ -9,6 +9,7 @@ import { argv, env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
+import { pageBanner, withBanner } from "./banner.mjs";
 import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { portableDeclarations } from "./declarations.mjs";
 import { putCoreAndExample } from "./example.mjs";
@@ -37,10 +38,10 @@ writeFileSync(
   `${BYTE_ORDER_MARK}// Empty: raftarium.js has everything. This file is for pages that name it.\n`,
 );
 await script("src/app/embed/frame.ts", "embed.js", "iife", [], folder);
-copyFileSync(join(www, "packaging/embed.html"), join(folder, "embed.html"));
+const inFrame = withBanner(readFileSync(join(www, "packaging/embed.html"), "utf8"));
+writeFileSync(join(folder, "embed.html"), inFrame);
 // Also write the embed page as one file, because some hosts, such as JupyterLab, do not let a frame
 // load other files.
-const inFrame = readFileSync(join(folder, "embed.html"), "utf8");
 writeFileSync(
   join(folder, "frame.html"),
   inFrame.replaceAll(/<script src="([^"]+)"><\/script>/g, (_, name) => {
@@ -59,6 +60,7 @@ await build({
     workersInside(),
     wasmInside(),
     firstPicture({ inline: true }),
+    pageBanner(),
     oneFile(),
   ],
   worker: { plugins: () => [words(), wasmGiven()] },

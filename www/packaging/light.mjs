@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath } from "vite";
+import { banner, pageBanner } from "./banner.mjs";
 import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
 import { minifiedStyles, wasmGiven, workersInside } from "./plugins.mjs";
@@ -36,6 +37,7 @@ export async function putLight(folder, isSplit = true) {
       workersInside(),
       isSplit && splitCore(),
       stableEntry(),
+      pageBanner(`${PARTS}/`),
     ],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
@@ -103,7 +105,8 @@ function stableEntry() {
       const entry = Object.values(bundle).find(({ name }) => name === "light");
       if (!entry) throw new Error("the bundle lacks the entry of the light script");
       const part = `"./${entry.fileName}"`;
-      const source = `import { noteEntry } from ${part};\nnoteEntry(import.meta.url, ${part});\n`;
+      const code = `import { noteEntry } from ${part};\nnoteEntry(import.meta.url, ${part});\n`;
+      const source = banner(`${PARTS}/`) + code;
       for (const fileName of LIGHT_SCRIPTS) this.emitFile({ type: "asset", fileName, source });
     },
   };

@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
+import { banner } from "./banner.mjs";
 import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
 import { minifiedStyles, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
@@ -33,7 +34,7 @@ export async function script(entry, file, format, plugins, into) {
       languages("single"),
       workersInside(),
       plugins,
-      format === "iife" && markEncoding(),
+      beginWith(format === "iife" ? BYTE_ORDER_MARK + banner() : banner()),
     ],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
@@ -59,14 +60,14 @@ export function standaloneScript(/** @type {string} */ into) {
   return script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], into);
 }
 
-/** Returns a plugin that begins each script with the byte order mark. @returns {import("vite").Plugin} */
-function markEncoding() {
+/** Returns a plugin that begins each script with a text. @returns {import("vite").Plugin} */
+function beginWith(/** @type {string} */ text) {
   return {
-    name: "raftarium-mark-encoding",
-    // The minifier would remove a banner that is only white space.
+    name: "raftarium-begin-with",
+    // The minifier would remove the byte order mark, which is white space.
     generateBundle(_, bundle) {
       for (const output of Object.values(bundle)) {
-        if (output.type === "chunk") output.code = BYTE_ORDER_MARK + output.code;
+        if (output.type === "chunk") output.code = text + output.code;
       }
     },
   };

@@ -24,14 +24,18 @@ pub(crate) fn site() -> Outcome {
     Ok(())
 }
 
-/// Builds only `www/dist/raftarium.js`, which needs only the full module.
+/// Builds only `www/dist/raftarium.js` and its licences. The script needs only the full module.
 pub(crate) fn script() -> Outcome {
     setup::node_packages()?;
     compile(&[&CORE], &SHIPPED)?;
     finish(&CORE, &SHIPPED)?;
     step("bundling raftarium.js");
     run(command("node").arg("www/packaging/only-script.mjs"))?;
-    eprintln!("Built www/dist/raftarium.js.");
+    package::put_wasm_licences(&[&www().join("dist")])?;
+    eprintln!(
+        "Built www/dist/raftarium.js. Publish it together with {}.",
+        package::LICENCES
+    );
     Ok(())
 }
 

@@ -27,6 +27,12 @@ const FILES: &[&str] = &[
 /// The archive of `raftarium-light.js`, `player.html` and their parts.
 const LIGHT: &str = "raftarium-light.zip";
 
+/// The file with all licences, which the banner of `www/packaging/banner.mjs` names.
+pub(crate) const LICENCES: &str = "THIRD-PARTY-LICENCES.txt";
+
+/// The folder of the light script's parts.
+const PARTS: &str = "raftarium-parts";
+
 /// The npm archive, under the name that `npm pack` gives it.
 const ARCHIVE: &str = concat!("raftarium-", env!("CARGO_PKG_VERSION"), ".tgz");
 
@@ -63,29 +69,24 @@ pub(crate) fn package() -> Outcome {
         .args(["--outdir", "pkg"]))?;
     let manifest = "custom-elements.json";
     copy(&www().join("pkg").join(manifest), &npm.join(manifest))?;
-    let licences = licences::text(setup::WASM)?;
-    for place in [&folder, &npm, &folder.join("raftarium-parts")] {
-        put_licences(&licences, place)?;
-    }
+    put_wasm_licences(&[&folder, &npm, &folder.join(PARTS)])?;
     npm_pack(&npm, &folder)?;
     run(script("packaging/archives/light.mjs").args([&folder, &folder.join(LIGHT)]))?;
     run(script("packaging/archives/seal.mjs")
         .arg(&folder)
         .args(FILES)
         .args(language_files()?)
-        .args([ARCHIVE, "THIRD-PARTY-LICENCES.txt"]))
+        .args([ARCHIVE, LICENCES]))
 }
 
 /// Builds the files for embedding, and copies them into the site.
 pub(crate) fn into_site() -> Outcome {
     package()?;
     let site = www().join("dist");
-    let names = FILES
-        .iter()
-        .chain(&["checksums.txt", "THIRD-PARTY-LICENCES.txt"]);
-    for name in names {
+    for name in FILES.iter().chain(&["checksums.txt"]) {
         copy(&folder().join(name), &site.join(name))?;
     }
+    put_wasm_licences(&[&site, &site.join(PARTS)])?;
     // The guide to the judge offers this replica to readers who have no checkout.
     copy(
         &root().join("examples/replica.py"),
@@ -125,12 +126,20 @@ fn language_files() -> Result<Vec<String>, Failure> {
     Ok(files)
 }
 
-/// Writes Raftarium's licences and the third-party licences into a folder.
-fn put_licences(of_others: &str, folder: &Path) -> Outcome {
-    for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+/// Writes the licences of the scripts and their wasm into each folder.
+pub(crate) fn put_wasm_licences(folders: &[&Path]) -> Outcome {
+    let text = licences::text(setup::WASM)?;
+    folders
+        .iter()
+        .try_for_each(|folder| put_licences(&text, folder))
+}
+
+/// Writes Raftarium's own licence files, and the text with all licences, into a folder.
+fn put_licences(text: &str, folder: &Path) -> Outcome {
+    for name in licences::OURS {
         copy(&root().join(name), &folder.join(name))?;
     }
-    write(&folder.join("THIRD-PARTY-LICENCES.txt"), of_others)
+    write(&folder.join(LICENCES), text)
 }
 
 fn npm_pack(contents: &Path, into: &Path) -> Outcome {

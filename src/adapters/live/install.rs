@@ -1,9 +1,10 @@
 //! Copies the script that runs live clusters from the npm package into an author's site. In mdBook, the result is:
 //!
 //! ```text
-//! src/raftarium_files/standalone.js           the script, with its wasm inside
-//! src/raftarium_files/raftarium.zh-Hans.js    one file for each translation
-//! src/raftarium_files/.raftarium-notes        the manifest: a checksum for each file that we wrote
+//! src/raftarium_files/standalone.js               the script, with its wasm inside
+//! src/raftarium_files/THIRD-PARTY-LICENCES.txt    the licences that the script's banner names
+//! src/raftarium_files/raftarium.zh-Hans.js        one file for each translation
+//! src/raftarium_files/.raftarium-notes            the manifest: a checksum for each file that we wrote
 //! ```
 //!
 //! The files go among the sources, because a generator empties its output folder after our adapter has run.
@@ -18,6 +19,7 @@ const FOLDER: &str = "raftarium_files";
 /// Unlike the light script, this one is a single file, and also works in a page that is opened from a disk.
 /// `www/src/app/notes/live-script.ts` knows its name, and fetches the translations beside it.
 const SCRIPT: &str = "standalone.js";
+const LICENCES: &str = "THIRD-PARTY-LICENCES.txt";
 
 /// Brings the files up to date, and returns the script's path within `public_folder`.
 pub(super) fn install(
@@ -27,6 +29,7 @@ pub(super) fn install(
 ) -> Result<String, AdapterError> {
     let folder = public_folder.join(FOLDER);
     update_file(host, package, &folder, Path::new(SCRIPT))?;
+    update_file(host, package, &folder, Path::new(LICENCES))?;
     // The first language is English, which is in the script.
     for language in Language::all().skip(1) {
         let name = format!("raftarium.{}.js", language.code);

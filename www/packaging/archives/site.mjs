@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 import { argv, exit } from "node:process";
 import { filesIn, writeZip } from "./zip.mjs";
 
-/** One file from each step of the build: the page, the files for other pages, and the manual. */
-const REQUIRED = ["index.html", "frame.html", "docs/index.html"];
+/** One file from each step of the build: the page, the files for other pages, the licences, and the manual. */
+const REQUIRED = ["index.html", "frame.html", "LICENSE-MIT", "docs/index.html"];
 
 const [site = "", archive = ""] = argv.slice(2);
 const files = filesIn(site);

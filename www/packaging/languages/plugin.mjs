@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { env } from "node:process";
+import { banner } from "../banner.mjs";
 import { BYTE_ORDER_MARK } from "../constants.mjs";
 import { PARTS } from "../split/plugin.mjs";
 import { compile, languageCodes, readCatalogue, TEXTS } from "./catalogue.mjs";
@@ -65,7 +66,7 @@ export function languages(build) {
 
 /** Returns the language file for the single files. */
 export function languageFile(/** @type {string} */ code, translations = compile(code)) {
-  return `${BYTE_ORDER_MARK}(globalThis.raftariumLanguages ??= {})["${code}"] = ${JSON.stringify(translations)};
+  return `${BYTE_ORDER_MARK}${banner()}(globalThis.raftariumLanguages ??= {})["${code}"] = ${JSON.stringify(translations)};
 globalThis.dispatchEvent?.(new Event("raftariumLanguages"));
 `;
 }

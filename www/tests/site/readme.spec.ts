@@ -68,6 +68,8 @@ test(
     const logs = "<raft-logs answers><pre>S1: 5 6 7\nS2: 5 8\nS3: 5 8</pre></raft-logs>";
     writeFileSync(file, examples.join("") + logs);
     await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
+    const start = readFileSync(info.outputPath("raftarium.js"), "utf8").slice(0, 300);
+    expect(start).toMatch(/^\ufeff\/\*! .*THIRD-PARTY-LICENCES\.txt/);
     // This server names no charset.
     await page.route("http://127.0.0.1/*.*", (route) => {
       const name = basename(route.request().url());

@@ -1,4 +1,4 @@
-//! Collects the licences of all third-party code in the shipped files: crates in the wasm or the program, and
+//! Collects the licences of all code in the shipped files: our own, the crates in the wasm or the program, and the
 //! npm packages in the scripts. The texts come from the packages themselves.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +13,14 @@ use crate::process::{Failure, cargo, output_of, root, www};
 /// The page's dependencies that contribute no code to any script.
 const NOT_INSIDE: &[&str] = &["@lit-labs/ssr-dom-shim", "@types/trusted-types"];
 
-/// Returns all third-party licences for a Rust target as one text, sorted by package name.
+/// Raftarium's own licence files.
+pub(super) const OURS: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
+
+/// The licences of the standard library, and of the crates that it brings into the wasm, which Cargo does not list.
+/// They are copied from the toolchain's `COPYRIGHT-library.html`. `tests/embeds/licences.mjs` finds a missing crate.
+const STANDARD_LIBRARY: &str = include_str!("standard-library.txt");
+
+/// Returns all licences for a Rust target as one text. It includes ours, so that one file beside a script is enough.
 pub(super) fn text(system: &str) -> Result<String, Failure> {
     let mut parts = crates(system)?;
     for name in &scripts()? {
@@ -31,9 +38,13 @@ pub(super) fn text(system: &str) -> Result<String, Failure> {
         );
     }
     let mut text = String::from(
-        "Raftarium's files carry code of these packages. Each one's licence, as its authors put it,\n\
-         follows its name. Raftarium itself is under MIT or Apache-2.0.\n",
+        "These are the licences of Raftarium, and of the packages whose code its files contain.\n",
     );
+    let _ = write!(text, "\n{:=<78}\nRaftarium: MIT OR Apache-2.0\n", "");
+    for name in OURS {
+        let _ = write!(text, "\n{}\n", read(&root().join(name))?.trim());
+    }
+    let _ = write!(text, "\n{STANDARD_LIBRARY}");
     for (name, Part { licence, folder }) in parts {
         let _ = write!(text, "\n{:=<78}\n{name}: {licence}\n", "");
         let files = texts_in(&folder)?;
