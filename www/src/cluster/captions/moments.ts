@@ -1,76 +1,115 @@
 /** Lists the moments of a run that may get a caption, and turns an author's captions into the steps of a lesson. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
-import type { Simulation, Step } from "../../../pkg/raftarium.js";
+import type { Notice, Simulation, Step } from "../../../pkg/raftarium.js";
 import { replicaName } from "../../base/text/names.js";
 import { describedActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
-import { goOn, inCopy } from "../../model/core/world/copies.js";
+import { goOn, inCopy, playedTo } from "../../model/core/world/copies.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { CONSEQUENCES_US, changesAfter } from "./consequences.js";
 
-/** A lesson lasts at least this long after the last action, so that its reader sees the consequences. */
+/** A lesson lasts at least this long after the last action. */
 const AFTERMATH_US = 1_000_000;
-/** The guide plays at most this much of the time before a step, because it gives up on a distant step. */
+/** A step plays at most this much time, because the guide gives up on a distant step. */
 const APPROACH_US = 10_000_000;
-const MARKS_MAX = 1000;
+const NOTICES_MAX = 1000;
 
 export interface Caption {
   /** Identifies the moment, also after the run has gone on. */
   readonly key: string;
+  /** The moment of the action or the victory. The caption's step ends no earlier. */
   readonly at_us: number;
   readonly text: string;
+  /** The moment of the action or the campaign, at which the step begins. The run's start and end have none. */
+  readonly from_us?: number;
+  /** The moments by which each consequence of an action has occurred, in order. */
+  readonly changesUs?: readonly number[];
 }
 
 /** Suggests captions for the start, the actions, the new leaders and the end of the shown branch. */
 export function suggestedCaptions(run: RunningWorld): Caption[] {
-  // A link's elections are known only as far as it has been played.
-  const endUs = run.enter((world) => world.summarisedUntil().at_us);
   const recording = run.enter((world) => world.recording());
   const done = recording.interventions ?? [];
-  const wantedUs = (done.at(-1)?.at_us ?? 0) + AFTERMATH_US;
-  const { leaders, lastUs } =
-    endUs >= wantedUs
-      ? run.enter((world) => electionsUntil(world, endUs))
-      : inCopy(recording, run.seed, (world) => {
-          goOn(world, wantedUs);
-          return electionsUntil(world, world.nowUs);
-        });
+  // A link's run is known only as far as it has been played.
+  const playedUs = run.enter((world) => world.summarisedUntil().at_us);
+  const wantedUs = Math.max(playedUs, (done.at(-1)?.at_us ?? 0) + AFTERMATH_US);
   const planned = run.scenario.actions
-    .filter(({ at_us }) => at_us <= lastUs)
+    .filter(({ at_us }) => at_us <= wantedUs)
     .map(({ at_us, do: action }, index) => ({ at_us, action, after_events: index }));
   const actions = describedActions([...planned, ...done], run.scenario.timing.tick_us).map(
     ({ at_us, after_events, action, text }) => ({
       key: JSON.stringify([at_us, after_events, action]),
       at_us,
+      from_us: at_us,
       text,
     }),
   );
-  // The sort is stable, so an election stays before an action that was made at its very moment.
-  return [
-    { key: "start", at_us: 0, text: words.run_starts },
-    ...leaders,
-    ...actions,
-    { key: "end", at_us: lastUs, text: words.run_ends },
-  ].sort((a, b) => a.at_us - b.at_us);
-}
-
-export function stepsOf(captions: readonly Caption[]): Step[] {
-  return captions.map(({ at_us, text }, index) => {
-    const from_us = at_us - APPROACH_US;
-    const isDistant = from_us > (captions[index - 1]?.at_us ?? 0);
-    return { say: text, at_us, ...(isDistant ? { from_us } : {}), show: ["logs", "terms"] };
+  // The copy leaves out a long, uneventful end. It also stops before a planned action that has no caption.
+  const lastMarkUs = run.enter((world) => marksUntil(world, playedUs).at(-1)?.at_us ?? 0);
+  const untilUs = Math.min(
+    Math.max(AFTERMATH_US, lastMarkUs, ...actions.map(({ at_us }) => at_us + CONSEQUENCES_US)),
+    (run.scenario.actions.find(({ at_us }) => at_us > wantedUs)?.at_us ?? Infinity) - 1,
+  );
+  return inCopy(recording, run.seed, (world) => {
+    goOn(world, untilUs);
+    const marks = marksUntil(world, untilUs);
+    const violation = world.view().violation && marks.findLast(({ what }) => "violated" in what);
+    const stoppedUs = violation?.at_us ?? Infinity;
+    const leaders = electionsAmong(marks, world);
+    const reached = actions.filter(({ at_us }) => at_us <= stoppedUs);
+    const changesUs = changesAfter(
+      playedTo(world, 0),
+      reached.map(({ at_us }) => at_us),
+      leaders.map(({ from_us }) => from_us),
+      Math.min(untilUs, stoppedUs),
+    );
+    const lastUs = Math.max(wantedUs, changesUs.at(-1) ?? 0, leaders.at(-1)?.at_us ?? 0);
+    // The sort is stable, so an election stays before an action that was made at its very moment.
+    return [
+      { key: "start", at_us: 0, text: words.run_starts },
+      ...leaders,
+      ...reached.map((action) => ({
+        ...action,
+        changesUs: changesUs.filter(
+          (us) => us > action.at_us && us <= action.at_us + CONSEQUENCES_US,
+        ),
+      })),
+      { key: "end", at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
+    ].sort((a, b) => a.at_us - b.at_us);
   });
 }
 
-function electionsUntil(world: Simulation, untilUs: number) {
-  const lastUs = Math.floor(untilUs);
-  const marks = world.marks(world.branches().shown, 0, lastUs + 1, MARKS_MAX);
-  const leaders = marks.flatMap(({ at_us, what }) => {
+/** Makes a step of each caption. An action's step includes its consequences, until another step begins. */
+export function stepsOf(captions: readonly Caption[]): Step[] {
+  let previousUs = 0;
+  return captions.map((caption, index) => {
+    const nextUs = Math.min(...captions.slice(index + 1).flatMap(({ from_us }) => from_us ?? []));
+    const at_us = caption.changesUs?.findLast((us) => us < nextUs) ?? caption.at_us;
+    const from_us = Math.max(caption.from_us ?? 0, at_us - APPROACH_US);
+    const skip = from_us > previousUs ? { from_us } : {};
+    previousUs = at_us;
+    return { say: caption.text, ...skip, at_us, show: ["logs", "terms"] };
+  });
+}
+
+function marksUntil(world: Simulation, untilUs: number) {
+  return world.marks(world.branches().shown, 0, untilUs + 1, NOTICES_MAX);
+}
+
+/** Returns a caption for each election that has been won. This rewinds the world. */
+function electionsAmong(marks: readonly Notice[], world: Simulation) {
+  return marks.flatMap(({ at_us, event, what }) => {
     if (!("leader_elected" in what)) {
       return [];
     }
     const { replica, term } = what.leader_elected;
+    // The journal forgets older campaigns, so it is read at the victory.
+    const campaign = playedTo(world, event)
+      .journal(NOTICES_MAX)
+      .findLast(
+        ({ what }) => "election_started" in what && what.election_started.replica === replica,
+      );
     const text = say(words.new_leader, { replica: replicaName(replica), term });
-    return { key: JSON.stringify(what), at_us, text };
+    return { key: JSON.stringify(what), at_us, from_us: campaign?.at_us ?? at_us, text };
   });
-  return { leaders, lastUs };
 }

@@ -1,0 +1,177 @@
+/** An author's own caption stands under what it describes. These tests need no browser. */
+import { expect, test } from "@playwright/test";
+import type { Action, Notice, Scenario, View } from "../../pkg/raftarium.js";
+import { type Caption, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { goOn, inCopy, playedTo } from "../../src/model/core/world/copies.js";
+import { type Learner, put, withLearner } from "../lessons/learner.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
+
+const STEP_US_MAX = 5_000_000;
+const CRASH: Action = { crash: { replica: "leader" } };
+
+/** Makes each action that is possible after its delay, as an author does in the laboratory. */
+function record(learner: Learner, scenario: Partial<Scenario>, moves: [number, Action][]) {
+  const { controller } = learner;
+  learner.guide.close();
+  expect(controller.open(JSON.stringify(scenario)), controller.state.failure).toBe(true);
+  for (const [delayUs, action] of moves) {
+    controller.time.jumpTo(learner.view.now_us + delayUs);
+    controller.attemptQuietly(action);
+  }
+  return {
+    captions: suggestedCaptions(controller.session.world()),
+    recording: learner.simulation.recording(),
+    link: `#${learner.simulation.link({ paused: true }).fragment}`,
+  };
+}
+
+/** Plays the captions in the guide, and returns the cluster at the beginning and the end of each step. */
+function play(learner: Learner, link: string, captions: readonly Caption[]) {
+  const steps = stepsOf(captions);
+  learner.guide.open();
+  learner.controller.open(JSON.stringify({ title: "Mine", recording: link, steps }));
+  expect(learner.state.lesson.title, learner.controller.state.failure).toBe("Mine");
+  return steps.map(() => {
+    const first = learner.view;
+    if (learner.state.phase === "moving") {
+      learner.guide.next();
+    }
+    expect(learner.state.mistake).toBeUndefined();
+    const last = learner.view;
+    learner.guide.next();
+    return { first, last };
+  });
+}
+
+const running = ({ replicas }: View) => replicas.filter(({ status }) => status === "running");
+const roles = (view: View) => running(view).map(({ role }) => role);
+
+test(
+  "a put's step ends with full stores, a crash's before the campaign, and an election's at the victory",
+  withLearner((learner) => {
+    const { captions, link } = record(learner, { seed: 7 }, [
+      [1_000_000, put("1")],
+      [60_000_000, CRASH],
+    ]);
+    const [, , write, crash, election] = play(learner, link, captions);
+    expect(write?.first.clients[0]?.current).toBeDefined();
+    expect(write?.last.clients[0]?.current).toBeUndefined();
+    expect(write?.last.replicas.map(({ keys }) => keys)).toEqual([1, 1, 1, 1, 1]);
+    expect(write?.last.now_us).toBeLessThan(1_300_000);
+    const followers = ["follower", "follower", "follower", "follower"];
+    expect(crash && [roles(crash.first), roles(crash.last)]).toEqual([followers, followers]);
+    expect(election && roles(election.first)).toContain("candidate");
+    expect(election && roles(election.last)).toContain("leader");
+
+    // Without a caption of its own, the election is a consequence of the crash.
+    const [, , , failover] = play(learner, link, captions.toSpliced(4, 1));
+    expect(failover && roles(failover.last)).toContain("leader");
+  }),
+);
+
+test(
+  "the last action keeps its consequences under slow timers, but not those of a later planned action",
+  withLearner((learner) => {
+    const slow = { seed: 7, timing: { tick_us: 100_000 } };
+    const failover = record(learner, slow, [[5_000_000, CRASH]]).captions;
+    expect(failover.at(-2)?.key).toContain("leader_elected");
+    expect(failover.at(-2)?.at_us).toBeGreaterThan(6_000_000);
+
+    const planned = { seed: 7, actions: [{ at_us: 3_000_000, do: CRASH }] };
+    const { captions, link } = record(learner, planned, [[1_000_000, put("1")]]);
+    expect(play(learner, link, captions).at(-1)?.last.replicas).not.toContainEqual(
+      expect.objectContaining({ status: "crashed" }),
+    );
+  }),
+);
+
+test(
+  "a run that a violation stops has no step after it",
+  withLearner((learner) => {
+    learner.guide.close();
+    learner.controller.open("votes-twice");
+    learner.controller.time.jumpTo(20_000_000);
+    expect(learner.view.violation).toBeDefined();
+    const captions = suggestedCaptions(learner.controller.session.world());
+    const link = `#${learner.simulation.link({ paused: true }).fragment}`;
+    expect(play(learner, link, captions).at(-1)?.last.violation).toBeDefined();
+  }),
+);
+
+function randomRun(seed: number) {
+  const draw = generator(seed);
+  const pick = <T>(...all: T[]) => all[draw(all.length)] as T;
+  const replicas = pick(1, 3, 5, 5);
+  const moves = Array.from({ length: 1 + draw(7) }, (_, number): [number, Action] => {
+    const replica = 1 + draw(replicas);
+    const action = pick<Action>(
+      put(String(number)),
+      put(String(number)),
+      { request: { operation: { get: { key: "x" } } } },
+      CRASH,
+      { crash: { replica } },
+      { restart: { replica: "any" } },
+      { isolate: { replica: pick<number | "leader">(replica, "leader") } },
+      { partition: { groups: [[1, 2]] } },
+      { heal_all: {} },
+      { time_out: { replica } },
+    );
+    return [pick(0, draw(20_000), draw(400_000), draw(2_000_000), draw(12_000_000)), action];
+  });
+  return { scenario: { seed, replicas, protocol: { pre_vote: draw(3) === 0 } }, moves, draw };
+}
+
+/** The roles, logs, stores and waiting requests. */
+function picture({ replicas, clients }: View) {
+  return [
+    replicas.map(({ status, role, log, last_applied }) => [status, role, log, last_applied]),
+    clients.map(({ current }) => current?.operation),
+  ];
+}
+
+function checkRandomRun(learner: Learner, seed: number): void {
+  const { scenario, moves, draw } = randomRun(seed);
+  const { captions, recording, link } = record(learner, scenario, moves);
+  // Every other author removes some captions.
+  const kept = captions.filter(({ key }) => key === "end" || seed % 2 === 0 || draw(3) > 0);
+  const played = play(learner, link, kept);
+  inCopy(recording, seed, (world) => {
+    const notices: Notice[] = [];
+    while (world.proceedUntil(captions.at(-1)?.at_us ?? 0, 100) > 0) {
+      notices.push(...world.notices());
+    }
+    const subjects = kept.slice(0, -1).map(({ key, at_us }) => {
+      const victory = key.includes("leader_elected") && JSON.parse(key).leader_elected;
+      const started = JSON.stringify({ election_started: victory });
+      const campaign = notices.find(({ what }) => JSON.stringify(what) === started);
+      return { key, at_us, victory, beginsUs: campaign?.at_us ?? at_us };
+    });
+    for (const [index, { key, at_us, victory, beginsUs }] of subjects.entries()) {
+      const { first, last } = played[index] as (typeof played)[number];
+      const label = `seed ${seed}: ${key}`;
+      const previousUs = played[index - 1]?.last.now_us ?? 0;
+      if (victory || key === "start") {
+        // An action in the middle of a campaign has its own step first.
+        expect([first.now_us, last.now_us], label).toEqual([Math.max(beginsUs, previousUs), at_us]);
+        continue;
+      }
+      const nextUs = Math.min(...subjects.slice(index + 1).map((later) => later.beginsUs));
+      const limitUs = Math.max(at_us, Math.min(nextUs - 1, at_us + STEP_US_MAX));
+      expect(first.now_us, label).toBe(at_us);
+      expect(last.now_us, label).toBeLessThanOrEqual(limitUs);
+      playedTo(world, last.events);
+      goOn(world, limitUs);
+      expect(picture(last), label).toEqual(picture(world.view()));
+    }
+  });
+}
+
+test(
+  "each step of a random run shows its own action or election, and no later one",
+  { tag: "@wide" },
+  withLearner((learner) => {
+    for (const seed of seeds(EVERY_CASE ? 300 : 20, 1)) {
+      checkRandomRun(learner, seed);
+    }
+  }),
+);
