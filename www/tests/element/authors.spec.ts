@@ -106,6 +106,27 @@ test("captions outlive the dialog, and each appears at its moment", async ({ pag
   await expect.poll(async () => (await view(figure)).now_us).toBeGreaterThan(69_000_000);
 });
 
+test("the browser asks before a reload discards the author's text", async ({ page }) => {
+  const { cluster, dialog } = await actAndEmbed(page);
+  await dialog.getByLabel("With my own captions").check();
+  const first = dialog.getByLabel(/^Caption/).first();
+  const asks = () =>
+    page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  await expect(first).toBeVisible();
+  expect(await asks()).toBe(false);
+  await first.fill(ODD);
+  await dialog.getByRole("button", { name: "Close" }).click();
+  const question = page.waitForEvent("dialog");
+  await page.evaluate(() => void setTimeout(() => location.reload()));
+  expect((await question).type()).toBe("beforeunload");
+  await (await question).dismiss();
+  await use(cluster, "Embed");
+  await expect(first).toHaveValue(ODD);
+  // The text has left the page with its cluster.
+  await cluster.evaluate((element) => element.remove());
+  expect(await asks()).toBe(false);
+});
+
 test("another seed starts with new captions", async ({ page }) => {
   const { cluster, dialog } = await actAndEmbed(page);
   const first = dialog.getByLabel(/^Caption/).first();

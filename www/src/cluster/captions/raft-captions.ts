@@ -7,6 +7,7 @@ import { say } from "../../base/text/say.js";
 import type { Embedding } from "../../base/text/snippets.js";
 import type { Controller } from "../../model/core/controller.js";
 import { layoutOf } from "../stage/picture.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import type { Elements } from "../ui/define.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -27,6 +28,18 @@ interface Draft {
 
 /** A draft outlives its dialog, which a change of the element's width replaces. Each scenario and seed has its own. */
 const drafts = new WeakMap<Controller, Map<string, Draft>>();
+
+/** Makes the browser ask before it leaves a page on which a cluster has text of the author's. */
+function warnBeforeLeaving(cluster: WeakRef<Node>, byRun: ReadonlyMap<string, Draft>): void {
+  window.addEventListener("beforeunload", (event) => {
+    const isWritten = [...byRun.values()].some(({ title, texts }) =>
+      [title, ...texts.values()].some(Boolean),
+    );
+    if (isWritten && cluster.deref()?.isConnected) {
+      event.preventDefault();
+    }
+  });
+}
 
 class RaftCaptions extends Part {
   static override properties = { run: { attribute: false } };
@@ -100,9 +113,14 @@ class RaftCaptions extends Part {
   get #draft(): Draft {
     const { run } = this.controller;
     const key = JSON.stringify([run?.scenario, run?.seed]);
-    const byRun = drafts.get(this.controller) ?? new Map<string, Draft>();
+    let byRun = drafts.get(this.controller);
+    if (!byRun) {
+      byRun = new Map();
+      drafts.set(this.controller, byRun);
+      warnBeforeLeaving(new WeakRef(clusterRoot(this) ?? this), byRun);
+    }
     const draft = byRun.get(key) ?? { texts: new Map(), removed: new Map() };
-    drafts.set(this.controller, byRun.set(key, draft));
+    byRun.set(key, draft);
     return draft;
   }
 
