@@ -7,6 +7,14 @@ export function clusterRoot(node: Node): ShadowRoot | undefined {
   return root.host.localName === "raft-cluster" ? root : clusterRoot(root.host);
 }
 
+/** Returns an element's parent in the rendered tree, across shadow boundaries. */
+export function parentOf(element: Element): Element | null {
+  const { assignedSlot, parentNode } = element;
+  return (
+    assignedSlot ?? (parentNode instanceof ShadowRoot ? parentNode.host : element.parentElement)
+  );
+}
+
 /** Moves the focus from a control to its cluster's side panel, which comes last in the tab order. */
 export function focusPanel(control: Node): void {
   clusterRoot(control)?.querySelector("raft-side-panel")?.focus();

@@ -3,6 +3,7 @@
  * because many pages are always white and others have their own switch.
  */
 import { luminance } from "../../picture/canvas/colour.js";
+import { parentOf } from "./cluster-root.js";
 
 /** The luminance from which a background counts as light. It is the luminance of middle grey. */
 const LIGHT_FROM = 0.18;
@@ -77,14 +78,6 @@ function schemeBehind(element: Element): Scheme {
   const [light, dark] = ["light", "dark"].map((name) => colorScheme.split(" ").includes(name));
   const system = matchMedia("(prefers-color-scheme: dark)").matches;
   return dark && (system || !light) ? "dark" : "light";
-}
-
-/** Returns an element's parent in the rendered tree, across shadow boundaries. */
-function parentOf(element: Element): Element | null {
-  const { assignedSlot, parentNode } = element;
-  return (
-    assignedSlot ?? (parentNode instanceof ShadowRoot ? parentNode.host : element.parentElement)
-  );
 }
 
 let reader: OffscreenCanvasRenderingContext2D | null | undefined;
