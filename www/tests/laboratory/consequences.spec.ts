@@ -98,12 +98,13 @@ test("“Skip” and “Pause” do not wait for the captions before a halt", ({
 });
 
 test("after steps back, the account repeats from there and goes on", ({ lab }) => {
-  const [straight, stepped] = [0, 12].map((steps) => {
+  const [straight, stepped] = [false, true].map((goesBack) => {
     begin(lab);
     put(lab);
     read(lab, "replies");
     after(lab, CRASH, "elected");
-    for (let left = steps; left > 0; left -= 1) {
+    const unanswered = lab.controller.state.told?.find(({ fact }) => fact.kind === "unanswered");
+    while (goesBack && lab.view.events > (unanswered?.events ?? 0)) {
       COMMANDS.previousChange.run(lab.controller);
       lab.drawFrame();
     }

@@ -17,6 +17,7 @@ test("after a mouse click, Space pauses, a clicker steps, and Ctrl+Z undoes", as
   const paused = await events();
   await page.keyboard.press("PageDown");
   await expect.poll(events).toBeGreaterThan(paused);
+  await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   const stepped = await events();
   await page.keyboard.press("PageUp");
   await expect.poll(events).toBeLessThan(stepped);

@@ -84,6 +84,7 @@ export function tourRoom(options: Options): TourRoom {
     // The large type leaves room for no more words than a phone has.
     isNarrow: width !== "window" || isOnTop(options),
     yieldsToHeadline: isOnTop(options),
+    ends: controls === "steps",
   };
 }
 

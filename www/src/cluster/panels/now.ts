@@ -6,10 +6,12 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
+import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import { holdsTime } from "../../model/core/tour/line.js";
 import { strandedNote } from "../controls/flaw.js";
 import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
+import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, PHONE } from "../ui/styles/widths.css.js";
@@ -25,6 +27,8 @@ export class RaftNow extends Part {
     "whyTopic",
     "panel",
     "line",
+    "isResting",
+    "hasUnseenStart",
   ] as const;
   /** True if the element has the side panel, with the narration and “Why?”. */
   declare tabbed: boolean | undefined;
@@ -88,7 +92,7 @@ export class RaftNow extends Part {
         display: var(--_offer, flex);
       }
       .offer,
-      button.skip {
+      button:is(.skip, .again) {
         font-size: var(--_aside-size, inherit);
       }
       p.offer {
@@ -96,13 +100,12 @@ export class RaftNow extends Part {
         color: var(--_muted);
         font-weight: 600;
       }
-      button.skip {
+      button:is(.skip, .again) {
         flex: none;
         justify-content: center;
       }
       b,
-      button.skip,
-      button.offer {
+      button:is(.skip, .again, .offer) {
         color: var(--_accent);
         font-weight: 600;
       }
@@ -130,6 +133,10 @@ export class RaftNow extends Part {
         [role="note"] + .offer {
           display: none;
         }
+        button.again {
+          max-width: 6em;
+          white-space: normal;
+        }
         p.offer:only-child,
         .narration:not(.default) + p.offer {
           width: 8.5em;
@@ -145,8 +152,9 @@ export class RaftNow extends Part {
 
   override willUpdate(): void {
     const { line } = this.controller.state;
-    // The button is about to disappear, and the keyboard must not lose its place.
-    if (!holdsTime(line) && this.renderRoot.querySelector(".skip:focus")) {
+    // A button is about to disappear, and the keyboard must not lose its place.
+    const leaving = [!holdsTime(line) && ".skip:focus", !this.#again() && ".again:focus"];
+    if (leaving.some((selector) => selector && this.renderRoot.querySelector(selector))) {
       const root = clusterRoot(this);
       (root?.querySelector("raft-client-form") ?? root?.querySelector("raft-stage"))?.focus();
     }
@@ -164,7 +172,7 @@ export class RaftNow extends Part {
     const { controller } = this;
     const { line } = controller.state;
     const note = this.full && !holdsTime(line) ? strandedNote(controller) : undefined;
-    const offer = this.full && !holdsTime(line) ? this.#offer() : nothing;
+    const offer = this.#again() ?? (this.full && !holdsTime(line) ? this.#offer() : nothing);
     const skip = holdsTime(line)
       ? html`<button class="plain skip" title=${tour.skip_about} @click=${() => controller.tour.on("skip")}>${tour.skip}</button>`
       : nothing;
@@ -184,6 +192,18 @@ export class RaftNow extends Part {
     return html`<p class="narration ${holdsTime(line) ? "paced" : resting} ${this.full ? "" : "alone"}" title=${line.text}>
       <span>${label}${line.text}</span>${opener}
     </p>`;
+  }
+
+  /** Offers to see a run from its start, if the reader has missed it, or the figure has ended. */
+  #again() {
+    const { controller } = this;
+    const { hasUnseenStart, isResting, line } = controller.state;
+    const hasRoom = controller.tour.room?.line === "reserved" && !holdsTime(line);
+    if (!hasRoom || !(hasUnseenStart || isResting)) {
+      return undefined;
+    }
+    const command = hasUnseenStart ? COMMANDS.watchFromStart : RESTART_FIGURE;
+    return commandButton(command, controller, { kind: "plain again" });
   }
 
   #offer() {

@@ -214,7 +214,9 @@ export class RaftStage extends Part {
       return;
     }
     const nowMs = performance.now();
-    if (this.#motion.matches && state.playing && nowMs - this.#drawnMs < STILL_MS) {
+    // While time waits for the reader, the picture is still, and a skipped frame may be the last.
+    const isMoving = state.playing && !this.controller.pace.isWaiting;
+    if (this.#motion.matches && isMoving && nowMs - this.#drawnMs < STILL_MS) {
       return;
     }
     this.#drawnMs = nowMs;

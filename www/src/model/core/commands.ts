@@ -67,11 +67,11 @@ export const COMMANDS = {
   },
   nextChange: {
     ...named("next_change"),
-    run: afterSeek((controller) => controller.steps.forwards("visible")),
+    run: afterSeek((controller) => controller.steps.next()),
   },
   previousChange: {
     ...named("previous_change"),
-    run: afterSeek((controller) => controller.steps.backVisibly()),
+    run: afterSeek((controller) => controller.steps.previous()),
   },
   step: {
     ...named("step", "."),
@@ -263,6 +263,15 @@ export const COMMANDS = {
     ...named("restart"),
     run: (controller) => {
       controller.open(controller.source, controller.seed);
+    },
+  },
+  watchFromStart: {
+    ...named("watch_from_start"),
+    run: (controller) => {
+      controller.time.seek({ to: { events: 0 } }, { atOnce: true });
+      controller.set({ hasUnseenStart: false });
+      controller.play();
+      controller.tour.on("act");
     },
   },
   newSeed: {

@@ -107,7 +107,7 @@ export class Controller extends Store {
     this.#actions = actions;
     this.time = time;
     this.tour = tour;
-    this.steps = new Steps({ store, live, status, pace, actions, time });
+    this.steps = new Steps({ store, live, status, pace, actions, time, tour });
     this.requests = new Requests({ store, live, guide, status, session, actions, time, tour });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace });
@@ -348,6 +348,7 @@ export class Controller extends Store {
    * settings are applied. Any other source that opens in the middle of a run is paused.
    */
   showOpened(source: WorldSource): void {
+    this.set({ hasUnseenStart: Boolean(this.run?.openedActions.length) && !this.time.isAtStart });
     if (this.sharing.showAsLinked(source)) {
       return;
     }

@@ -6,7 +6,7 @@ import type { Notice } from "../../../pkg/raftarium.js";
 import type { Uses } from "./modules.js";
 import type { Frame } from "./session.js";
 import { SPEED_MAX, SPEED_MIN } from "./speed.js";
-import { restMs } from "./world/quiet.js";
+import { Quiet } from "./world/quiet.js";
 
 /** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
 export interface Flow {
@@ -21,8 +21,12 @@ export interface Flow {
   stopsAt?(notice: Notice): boolean;
   /** The number of events at which a frame in slow motion must end, even if more are due at that moment. */
   readonly eventsMax?: number;
-  /** True while the flow only watches for notices, so that a quiet cluster may skip frames. */
-  readonly isDormant?: boolean;
+  /** The virtual time that the current frame should reach, if that is later than the speed allows. */
+  readonly hurriesToUs?: number;
+  /** True while the flow shows nothing, so that a quiet cluster may skip frames. */
+  readonly isIdle?: boolean;
+  /** True if the last call of `after` has kept the picture still for the reader, and the next will too. */
+  readonly isWaiting?: boolean;
   /** True while the flow shows a text that the message about a halt must not cover. */
   readonly delaysHalt?: boolean;
   /** Called when a single step or an action changes the live run. */
@@ -36,6 +40,11 @@ export interface Stretch extends Pick<Flow, "after"> {
   readonly endUs: number;
 }
 
+/** A flow after which the run pauses again. */
+export interface Step extends Flow {
+  readonly isOver: boolean;
+}
+
 type Needs = Uses<"store" | "live" | "guide">;
 
 export class Pace {
@@ -47,8 +56,10 @@ export class Pace {
   isHalting = false;
   /** The ratio of virtual time to wall time during a stretch. */
   tempo: number | undefined;
+  readonly quiet = new Quiet();
   readonly #uses: Needs;
   readonly #flows = new Set<Flow>();
+  #step: Step | undefined;
   #stretch: Stretch | undefined;
 
   constructor(uses: Needs) {
@@ -68,8 +79,9 @@ export class Pace {
       return;
     }
     this.halted = false;
+    this.endStep();
     this.follow(undefined);
-    store.set({ playing, slipping: playing && store.state.slipping });
+    store.set({ playing, isResting: false, slipping: playing && store.state.slipping });
     if (!playing) {
       guide()?.paused();
     }
@@ -99,7 +111,31 @@ export class Pace {
     this.halted = true;
   }
 
+  /** Pauses at the end of a figure. As after a halt, the next run plays. */
+  rest(): void {
+    this.halt();
+    this.#uses.store.set({ isResting: true });
+  }
+
   // --- flows ---
+
+  /** Plays until a step is over. “Play” and “Pause” end the step. */
+  step(flow: Step): void {
+    this.play();
+    this.#step = flow;
+    this.add(flow);
+  }
+
+  /** Ends the step, if there is one, and does not pause. */
+  endStep(): void {
+    if (this.#step) {
+      this.remove(this.#step);
+    }
+  }
+
+  get isStepping(): boolean {
+    return this.#step !== undefined;
+  }
 
   /** Lets a flow slow time down. It outlasts pauses, and the slowest of several flows wins. */
   add(flow: Flow): void {
@@ -109,6 +145,7 @@ export class Pace {
 
   remove(flow: Flow): void {
     if (this.#flows.delete(flow)) {
+      this.#step = flow === this.#step ? undefined : this.#step;
       flow.ended?.();
       this.#uses.live.loop?.redraw();
     }
@@ -139,8 +176,17 @@ export class Pace {
   /** The wall time for which a running cluster needs no new frame. */
   get restMs(): number {
     const { frame } = this.#uses.live;
-    const isFree = !this.#stretch && [...this.#flows].every((flow) => flow.isDormant);
-    return frame && isFree ? restMs(frame, this.speed) : 0;
+    const isFree = !this.#stretch && [...this.#flows].every((flow) => flow.isIdle);
+    return frame && isFree && this.hurriesToUs === 0 ? this.quiet.restMs(frame, this.speed) : 0;
+  }
+
+  /** True while time stands still for the reader of a sentence. */
+  get isWaiting(): boolean {
+    return this.playing && [...this.#flows].some((flow) => flow.isWaiting);
+  }
+
+  get hurriesToUs(): number {
+    return Math.max(0, ...[...this.#flows].map((flow) => flow.hurriesToUs ?? 0));
   }
 
   /** Returns the virtual time to show `elapsedMs` after `us`, or `undefined` if the live run stands still. */
@@ -155,7 +201,7 @@ export class Pace {
     }
     const limits = [...this.#flows].map((flow) => flow.after(us, elapsedMs, speed));
     return !this.isHalting && limits.every((limit) => limit !== undefined)
-      ? Math.min(us + elapsedMs * 1000 * speed, ...limits)
+      ? Math.min(Math.max(us + elapsedMs * 1000 * speed, this.hurriesToUs), ...limits)
       : undefined;
   }
 
@@ -168,14 +214,15 @@ export class Pace {
   }
 
   observe(frame: Frame, notices: readonly Notice[]): void {
+    this.quiet.observe(frame, notices);
     for (const flow of this.#flows) {
       flow.observe?.(frame, notices);
     }
   }
 
-  /** Pauses if the moment that was just drawn ends the stretch. */
+  /** Pauses if the moment that was just drawn ends the stretch or the step. */
   reached(us: number): void {
-    if (this.#stretch && us >= this.#stretch.endUs) {
+    if (this.#step?.isOver || (this.#stretch && us >= this.#stretch.endUs)) {
       this.pause();
     }
   }
@@ -189,6 +236,7 @@ export class Pace {
   /** Removes the added flows, whose reasons belong to the moment that the run has left. */
   moved(): void {
     this.isHalting = false;
+    this.quiet.moved();
     for (const flow of [...this.#flows]) {
       this.remove(flow);
     }

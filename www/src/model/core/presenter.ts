@@ -18,12 +18,12 @@ import { tagOf } from "../../base/wasm/match.js";
 import { hasBug } from "../../base/wasm/rules.js";
 import { failureOf, type When } from "./events.js";
 import type { Uses } from "./modules.js";
+import type { Frame } from "./session.js";
 import { JOURNAL_MAX } from "./shown.js";
 import { recentAfterJump, withRecent } from "./time/recent-notices.js";
 import { branchesNow } from "./time/travel.js";
 import { ownEndingIn } from "./world/details.js";
 import type { FrameSink } from "./world/frame-loop.js";
-import { isQuiet } from "./world/quiet.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The interval between panel updates while the world runs. The stage is updated in every frame. */
@@ -44,6 +44,10 @@ export class Presenter implements FrameSink {
   readonly #recover: () => void;
   #recent: readonly Notice[] = [];
   #panelsMs = 0;
+  /** The notices that only the flows have seen. */
+  #undrawn: Notice[] = [];
+  /** True if a flow has a new sentence, with which the panels must agree. */
+  #hasNews = false;
   /** The notices since the last panel update. */
   #unreported: Notice[] = [];
   /**
@@ -70,8 +74,8 @@ export class Presenter implements FrameSink {
     return this.#run === this.#uses.live.run;
   }
 
-  frame(nowUs: number, notices: readonly Notice[]): void {
-    const { store, live, guide, status, display, pace } = this.#uses;
+  pass(nowUs: number, notices: readonly Notice[]): Frame {
+    const { store, live, pace } = this.#uses;
     this.#recent = withRecent(this.#recent, notices, nowUs);
     const seen = this.#run.enter((world) => ({ view: world.view(), messages: world.messages() }));
     const frame = { ...seen, nowUs, recent: this.#recent };
@@ -82,8 +86,15 @@ export class Presenter implements FrameSink {
     }
     const unobserved = store.state;
     pace.observe(frame, notices);
-    // The panels must agree with a flow's new sentence.
-    const hasNews = unobserved !== store.state;
+    this.#hasNews ||= unobserved !== store.state;
+    this.#undrawn.push(...notices);
+    return frame;
+  }
+
+  frame(nowUs: number, latest: readonly Notice[]): void {
+    const { store, live, guide, status, display, pace } = this.#uses;
+    const frame = this.pass(nowUs, latest);
+    const notices = this.#undrawn.splice(0);
     this.#haltAtHarm(frame.view, notices);
     if (!this.#isLive) {
       return;
@@ -96,9 +107,10 @@ export class Presenter implements FrameSink {
 
     const nowMs = store.platform.nowMs();
     status.expire(frame);
-    const showsOnlyTime = store.state.panel === "closed" && isQuiet(frame, pace.speed);
+    const showsOnlyTime = store.state.panel === "closed" && pace.quiet.isSettled(pace.speed);
     const intervalMs = showsOnlyTime ? QUIET_PANELS_MS : PANELS_MS;
-    if (!pace.playing || hasNews || nowMs - this.#panelsMs >= intervalMs) {
+    if (!pace.playing || this.#hasNews || nowMs - this.#panelsMs >= intervalMs) {
+      this.#hasNews = false;
       this.#panelsMs = nowMs;
       const ending = ownEndingIn(this.#unreported) ?? store.state.ending;
       const journal = withNotices(
@@ -134,6 +146,7 @@ export class Presenter implements FrameSink {
     this.#moves += 1;
     pace.moved();
     this.#leaveHarm();
+    this.#undrawn = [];
     this.#unreported = [];
     if (!done) {
       store.set({ seeking: progress });

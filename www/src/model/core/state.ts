@@ -102,6 +102,10 @@ export interface State extends TimeState, OldFields {
   readonly ending?: Notice | undefined;
   /** True once the user has sent a request with the form or a menu, in any run. @internal */
   readonly hasRequested?: boolean;
+  /** True while a figure that has ended is paused by itself, and not by its reader. @internal */
+  readonly isResting?: boolean;
+  /** True if the run has actions and was opened after its start, until the reader watches it from there or acts. @internal */
+  readonly hasUnseenStart?: boolean;
   /** The narrator's line. @internal */
   readonly line?: Line | undefined;
   /** The text of the live region. @internal */
@@ -187,6 +191,7 @@ export interface State extends TimeState, OldFields {
 export const OF_NEW_WORLD = {
   ...NO_TIME,
   ending: undefined,
+  hasUnseenStart: false,
   inspected: undefined,
   pointing: undefined,
   whyTopic: undefined,

@@ -13,7 +13,9 @@ import type { SceneFilter } from "./options.js";
 import { regionsOf } from "./regions.js";
 import { entryReader, sceneOf } from "./simulated.js";
 
-type Playback = Pick<Controller, "state" | "tempo">;
+interface Playback extends Pick<Controller, "state" | "tempo"> {
+  readonly tour?: Pick<Controller["tour"], "isFast">;
+}
 
 interface Setting {
   readonly parts: StageParts | undefined;
@@ -35,7 +37,7 @@ export type DescribeFrame = (
 ) => { scene: Scene; look: Look };
 
 export function framePicture(
-  { state, tempo }: Playback,
+  { state, tempo, tour }: Playback,
   run: RunningWorld,
   frame: Frame,
   { parts, reducedMotion }: Setting,
@@ -43,7 +45,7 @@ export function framePicture(
 ): { scene: Scene; look: Look } {
   const { view } = frame;
   const { inspected, playing, selected, aliases } = state;
-  const isFast = playing && !reducedMotion && !isFollowable(tempo);
+  const isFast = playing && !reducedMotion && (!isFollowable(tempo) || Boolean(tour?.isFast));
   const scene = sceneOf(frame, run.details, {
     parts,
     speed: tempo,

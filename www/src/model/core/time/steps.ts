@@ -12,6 +12,7 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { lastChange } from "./last-change.js";
 
 /** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
 const TICKS_MAX = 100_000;
@@ -20,13 +21,43 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time">;
+type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "tour">;
 
 export class Steps {
   readonly #uses: Needs;
 
   constructor(uses: Needs) {
     this.#uses = uses;
+  }
+
+  /** Plays the narrator's next sentence, or else runs to the next event that changes the picture. */
+  next(): void {
+    const { actions, tour } = this.#uses;
+    actions.withWorld((run) => {
+      if (!tour.stepsBySentence || !tour.step(run)) {
+        this.forwards("visible");
+      }
+    });
+  }
+
+  /** Goes back to the last sentence or change. Without the narrator, goes back before the last visible event. */
+  previous(): void {
+    const { store, status, actions, time, tour } = this.#uses;
+    if (!tour.stepsBySentence) {
+      this.#backVisibly();
+      return;
+    }
+    actions.withWorld((run) => {
+      const isAtStart = run.now.events === 0;
+      // The search replays events, whose notices have been reported before.
+      run.takeNotices();
+      const events = run.enter((world) => lastChange(world, store.state.told ?? []));
+      run.takeNotices();
+      time.seek({ to: { events } });
+      if (isAtStart) {
+        status.show(words.at_the_start);
+      }
+    });
   }
 
   /** Pauses, and runs up to and including the next event of the wanted kind. */
@@ -57,7 +88,7 @@ export class Steps {
   }
 
   /** Goes back to just before the last event that changed the picture. */
-  backVisibly(): void {
+  #backVisibly(): void {
     const { store } = this.#uses;
     this.#backBefore((run) => {
       const { events, replicas } = run.call("view");

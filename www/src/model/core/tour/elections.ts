@@ -289,16 +289,10 @@ export class Elections {
     }
   }
 
-  /** True if a replica reaches a majority whose logs are no more up to date than its own is (§5.4.1), or can become. */
+  /** True if a replica can win with its log, or with the one that it may still fetch. */
   #canWin(view: View, id: number): boolean {
     const replica = view.replicas[id - 1];
-    if (!replica || !isViable(view, id)) {
-      return false;
-    }
-    const voters = view.replicas
-      .filter((it) => areLinked(view, id, it.id) && moreUpToDate(replica, it) === replica)
-      .map((it) => it.id);
-    return this.#mayCatchUp || isMajority(talliesOf(replica.membership, voters));
+    return this.#mayCatchUp ? isViable(view, id) : replica !== undefined && canWin(view, replica);
   }
 }
 
@@ -337,6 +331,14 @@ function isDisrupted({ before, view }: Change): boolean {
 
 export function isCampaigning({ role }: ReplicaView): boolean {
   return role === "candidate" || role === "pre_candidate";
+}
+
+/** True if a replica reaches a majority whose logs are no more up to date than its own (§5.4.1). */
+export function canWin(view: View, replica: ReplicaView): boolean {
+  const voters = view.replicas
+    .filter((it) => areLinked(view, replica.id, it.id) && moreUpToDate(replica, it) === replica)
+    .map(({ id }) => id);
+  return isViable(view, replica.id) && isMajority(talliesOf(replica.membership, voters));
 }
 
 function hasWinner({ role, term }: ReplicaView, view: View): boolean {

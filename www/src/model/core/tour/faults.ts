@@ -100,6 +100,11 @@ export class FaultReporter implements Reporter {
     return this.#latest !== undefined;
   }
 
+  /** True while a fault still lacks its winner, or the reason why there is none. */
+  get owesOutcome(): boolean {
+    return this.#owesReason || this.#wasAwaiting;
+  }
+
   report(change: Change): Fact[] {
     const { world, before, view, notices, flight } = change;
     const { timing, candidates_catch_up } = this.#scenario;

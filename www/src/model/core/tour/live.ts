@@ -11,13 +11,16 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
+import { isFollowable } from "../speed.js";
 import { captionsAt } from "../time/narration.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
+import { canWin } from "./elections.js";
 import { type Fact, isViable, type Reporter } from "./facts.js";
 import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
+import { Hurry } from "./hurry.js";
 import { KINDS } from "./kinds.js";
 import { NoteReporter, notesAfter, type Topics } from "./notes.js";
 import { isRecount, Pacer } from "./pacer.js";
@@ -26,6 +29,8 @@ import type { TourRoom } from "./tour.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
+/** Unless the run is quiet, a hurry shows the reporters about as many moments as slow motion does. */
+const BUSY_STEP_US = 2000;
 
 /** A fact that a tour has shown, and its moment. */
 export interface Told {
@@ -59,6 +64,11 @@ export class LiveTour implements Flow {
   /** The topic that the request explains. */
   #topic = "";
   #hasBegun = false;
+  #hurry: Hurry | undefined;
+  /** The virtual time at which the last sentence began, or else the tour. */
+  #spokeUs: number;
+  /** True if a message or a recorded action keeps time still, and not the pacer. */
+  #isBlocked = false;
 
   constructor(uses: Needs, run: RunningWorld, topics: Topics, owner: Owner) {
     const drawn = uses.live.frame?.view;
@@ -69,6 +79,60 @@ export class LiveTour implements Flow {
     // After a seek, the last frame may be of another moment.
     const isCurrent = run.look((world) => world.nowUs === drawn?.now_us);
     this.pacer = new Pacer(isCurrent ? drawn : undefined);
+    this.#spokeUs = run.now.at_us;
+  }
+
+  /** The longest election timeout, by the current settings. */
+  get electionTimeoutUs(): number {
+    const ticks = this.#uses.live.frame?.view.timing.election_timeout_ticks_max ?? 0;
+    return ticks * this.#run.scenario.timing.tick_us;
+  }
+
+  get isWaiting(): boolean {
+    return this.pacer.isWaiting || this.#isBlocked;
+  }
+
+  get isIdle(): boolean {
+    return this.isDormant || this.pacer.isIdle;
+  }
+
+  get hurriesToUs(): number {
+    return this.#hurry?.untilUs ?? 0;
+  }
+
+  /** True if time hurries too fast for single messages to be seen. */
+  get isFast(): boolean {
+    return !isFollowable(this.#hurry?.tempo ?? 0);
+  }
+
+  /** True if a sentence may follow without a further action. A tour that began after a fault has not reported it. */
+  get awaitsNews(): boolean {
+    const view = this.#uses.live.frame?.view;
+    if (!this.isDormant || !view) {
+      return true;
+    }
+    const recent = this.#run.call("recent", Math.max(0, view.now_us - this.electionTimeoutUs));
+    const needsLeader =
+      !isViable(view, view.leader) && view.replicas.some((it) => canWin(view, it));
+    return needsLeader || recent.map(actionIn).some(hasConsequences);
+  }
+
+  /** True if the run is quiet, and its captions and actions have all been told. */
+  get isFinished(): boolean {
+    if (!this.#isQuiet || this.#captions || this.#faults?.owesOutcome) {
+      return false;
+    }
+    // A waiting request may still get an answer, or a sentence, at its next attempt.
+    const { scenario, now, nextActionUs } = this.#run;
+    const attemptUs = this.#request
+      ? scenario.clients.request_timeout_us + this.electionTimeoutUs
+      : 0;
+    return nextActionUs === Infinity && now.at_us >= this.#spokeUs + attemptUs;
+  }
+
+  get #isQuiet(): boolean {
+    const { isRead, isUpToDate } = this.pacer;
+    return this.#uses.pace.quiet.holds(isRead && isUpToDate, this.electionTimeoutUs);
   }
 
   get delaysHalt(): boolean {
@@ -83,20 +147,28 @@ export class LiveTour implements Flow {
   }
 
   after(us: number, elapsedMs: number, speed: number): number | undefined {
-    const { store, status } = this.#uses;
+    const { store, status, pace } = this.#uses;
     const { statusLine } = store.state;
-    const { isRead } = this.pacer;
+    const { pacer } = this;
+    const { isRead } = pacer;
     if (statusLine && statusLine.kind !== "moment" && !isRead) {
       // A message covers the tour's sentence on a small screen, so it is read first.
       const shownMs = store.platform.nowMs() - status.sinceMs;
       if (statusLine.kind !== "start" && shownMs < readingMs(statusLine.text)) {
+        this.#isBlocked = true;
         return undefined;
       }
       status.clear();
     }
-    const untilUs = this.pacer.after(us, elapsedMs, speed);
+    if (elapsedMs > 0) {
+      this.#hurry?.plan(us, elapsedMs, speed);
+    }
+    const hurriesToUs = Math.min(pace.hurriesToUs, this.#isQuiet ? Infinity : us + BUSY_STEP_US);
+    const untilUs = pacer.after(us, elapsedMs, speed, hurriesToUs);
     // A recorded action must not cut a sentence short, as only the reader may.
-    return !isRead && untilUs >= this.#run.nextActionUs ? undefined : untilUs;
+    const isEarly = !isRead && untilUs >= this.#run.nextActionUs;
+    this.#isBlocked = isEarly && pacer.isReading && !pacer.isAtEnd;
+    return isEarly ? undefined : untilUs;
   }
 
   stopsAt(notice: Notice): boolean {
@@ -110,6 +182,8 @@ export class LiveTour implements Flow {
       this.#record(fact, view);
     }
     this.isDormant = false;
+    this.#isBlocked = false;
+    this.#hurry = undefined;
   }
 
   ended(): void {
@@ -122,12 +196,21 @@ export class LiveTour implements Flow {
   }
 
   observe({ view }: Frame, notices: readonly Notice[]): void {
+    if (this.isDormant && !notices.some((notice) => this.stopsAt(notice))) {
+      this.pacer.pass(view);
+    } else {
+      this.#report(view, notices);
+    }
+    const isReserved = this.#owner.room()?.line === "reserved";
+    const actionUs = isReserved && this.#isQuiet ? this.#run.nextActionUs : Infinity;
+    if (actionUs !== this.#hurry?.actionUs) {
+      this.#hurry = actionUs < Infinity ? new Hurry(actionUs) : undefined;
+    }
+  }
+
+  #report(view: View, notices: readonly Notice[]): void {
     const { pacer, waits } = this;
     const { fact } = pacer;
-    if (this.isDormant && !notices.some((notice) => this.stopsAt(notice))) {
-      pacer.pass(view);
-      return;
-    }
     this.#run.enter((world) =>
       this.#advance(world, view, this.#hasBegun ? notices : noticesAtStart(world, notices)),
     );
@@ -140,6 +223,7 @@ export class LiveTour implements Flow {
     const hasEnded = isFree && pacer.fact && KINDS[pacer.fact.kind].endsStory;
     this.waits = !this.isDormant && !pacer.isIdle && !hasEnded;
     if (pacer.fact && pacer.fact !== fact) {
+      this.#spokeUs = view.now_us;
       this.#record(pacer.fact, view);
     }
     if (view.violation && !this.delaysHalt) {

@@ -18,12 +18,21 @@ const SLOW_MS_MAX = 3000;
 /** and the sentence stays for at most this long. */
 const LINGER_MS = 6000;
 
+/** The reading time that is left of a sentence whose end is held. Any frame uses it up. */
+const HELD_MS = Number.MIN_VALUE;
+
 /** The four hops of a routine request take about three seconds. */
 const ROUTINE_FLIGHT_MS = 600;
 
 export class Pacer {
   /** The fact that was shown last. */
   fact: Fact | undefined;
+  /** The number of sentences that have been shown. A new count is no new sentence. */
+  begun = 0;
+  /** True if the sentence stays, with its picture, when its reading time is over. */
+  holdsEnd = false;
+  /** True if time stood still for the reader in the last frame, and will do so in the next. */
+  isWaiting = false;
   #queue: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
@@ -45,6 +54,20 @@ export class Pacer {
 
   get isRead(): boolean {
     return this.#unreadMs <= 0 && this.#queue.length === 0;
+  }
+
+  /** True if the shown sentence still needs reading time. */
+  get isReading(): boolean {
+    return this.#unreadMs > 0;
+  }
+
+  /** True if only `holdsEnd` keeps the sentence. */
+  get isAtEnd(): boolean {
+    return this.#unreadMs === HELD_MS;
+  }
+
+  get hasWaitingFacts(): boolean {
+    return this.#queue.length > 0;
   }
 
   get isUpToDate(): boolean {
@@ -104,26 +127,48 @@ export class Pacer {
     this.#unreadMs = -Infinity;
   }
 
+  /** Counts the shown sentence as read. */
+  endReading(): void {
+    this.#unreadMs = Math.min(0, this.#unreadMs);
+    this.isWaiting = false;
+  }
+
   /** Drops the sentences that wait, and lets the next fact replace the shown one at once. Returns the dropped facts. */
   interrupt(): Fact[] {
     this.#isBehind = true;
-    this.#unreadMs = Math.min(0, this.#unreadMs);
+    this.endReading();
     return this.#queue.splice(0);
   }
 
-  /** Returns the virtual time to show `elapsedMs` after `us`. Time never runs faster than `speed`. */
-  after(us: number, elapsedMs: number, speed: number): number {
+  /**
+   * Returns the virtual time to show `elapsedMs` after `us`. Time runs no faster than `speed`, unless it
+   * hurries to a later moment.
+   */
+  after(us: number, elapsedMs: number, speed: number, hurriesToUs = 0): number {
     const spentMs = elapsedMs * readingSpeedup(speed);
     const unreadMs = this.#unreadMs;
     this.#unreadMs -= spentMs;
-    if (this.#queue.length > 0 || this.#isBehind) {
+    // A routine request is slower than its sentence, and the sentence ends with the request.
+    if (this.holdsEnd && unreadMs > 0 && this.#motion !== "quick_arrivals") {
+      this.#unreadMs = Math.max(HELD_MS, this.#unreadMs);
+    }
+    const hasArrived = this.hasWaitingFacts || us >= this.#limitUs - 1;
+    this.isWaiting = this.#unreadMs > HELD_MS && hasArrived && !this.#isBehind;
+    if (this.hasWaitingFacts || this.#isBehind) {
       return us;
     }
+    const pacedUs = this.#pacedUs(us, spentMs, unreadMs);
+    const untilUs = Math.max(Math.min(us + elapsedMs * 1000 * speed, pacedUs), hurriesToUs);
     // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
     const stopsUs = [...this.#stopsUs, ...this.#followedMessages.map(endUs)].filter(
       (atUs) => atUs > us,
     );
-    const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
+    return Math.min(untilUs, ...stopsUs);
+  }
+
+  /** Returns the virtual time up to which the reader can follow the messages and the sentence. */
+  #pacedUs(us: number, spentMs: number, unreadMs: number): number {
+    const limitsUs: number[] = [];
     const flightMs = this.#motion === "quick_arrivals" ? ROUTINE_FLIGHT_MS : FLIGHT_MS;
     if (this.followedMessages.length > 0) {
       // One slow link must not hurry the others.
@@ -154,6 +199,7 @@ export class Pacer {
     const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
     if (next) {
       this.fact = next;
+      this.begun += 1;
       this.#unreadMs = readingMs(factText(next));
     }
     const active = reporters.filter(({ isOver }) => !isOver);

@@ -9,11 +9,14 @@ import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
 import type { State } from "../state.js";
+import { captionsAt } from "../time/narration.js";
+import type { RunningWorld } from "../world/running-world.js";
 import { lineOf } from "./line.js";
 import { LiveTour } from "./live.js";
 import { Topics } from "./notes.js";
 import type { Pacer } from "./pacer.js";
 import { Replay } from "./replay.js";
+import { SentenceStep } from "./sentence-step.js";
 import { Voice } from "./voice.js";
 
 type TourState = "unattended" | "explaining" | "skipped" | "moved" | "replaying";
@@ -41,6 +44,8 @@ export interface TourRoom {
   readonly needsTitle?: boolean;
   /** True if the headline takes the place of the line whenever there is nothing to tell. */
   readonly yieldsToHeadline?: boolean;
+  /** True for a figure, which rests when its captions and actions have been told. */
+  readonly ends?: boolean;
 }
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
@@ -54,6 +59,8 @@ export class Tour {
   #state: TourState = "unattended";
   #live: LiveTour | undefined;
   #replay: { replay: Replay; flow: Flow } | undefined;
+  /** True once the figure has rested. It then goes on for good, until a seek or a new run. */
+  #hasRested = false;
 
   constructor(uses: Needs) {
     this.#uses = uses;
@@ -74,6 +81,40 @@ export class Tour {
   get isOn(): boolean {
     const { platform, state } = this.#uses.store;
     return Boolean(platform.wantsTours?.()) && !state.hasHostSpeed && isSlowMotion(state.speed);
+  }
+
+  /** True if “Step forward” and “Step back” move by sentences, and not by events. */
+  get stepsBySentence(): boolean {
+    return this.room?.line === "reserved" && this.isOn;
+  }
+
+  /** True while the tour hurries too fast for single messages to be seen. */
+  get isFast(): boolean {
+    return this.#live?.isFast ?? false;
+  }
+
+  /** Plays the next sentence, and pauses at its end. Returns false if there is nothing to wait for. */
+  step(run: RunningWorld): boolean {
+    const { store, live, status, pace } = this.#uses;
+    const { statusLine } = store.state;
+    const isRushed = pace.isStepping;
+    // A reader who watches a paused picture, or who presses again, has had the sentence that is on screen.
+    const isCovered = statusLine !== undefined && statusLine.kind !== "moment";
+    const had = (isRushed || !pace.playing) && !isCovered ? this.#live?.pacer.begun : undefined;
+    this.on("act");
+    this.#applyRule(true);
+    live.loop?.drawNow();
+    const tour = this.#live;
+    if (!tour || run !== live.run || live.frame?.view.violation) {
+      return false;
+    }
+    if (!tour.awaitsNews && run.nextActionUs === Infinity) {
+      return false;
+    }
+    const finishes = tour.pacer.isReading && tour.pacer.begun !== had;
+    status.clear();
+    pace.step(new SentenceStep(this.#uses, run, tour, { finishes, isRushed }));
+    return true;
   }
 
   /** Takes note of the reader's choice with the switch, which overrides a host's speed. */
@@ -103,7 +144,9 @@ export class Tour {
     const { store, live } = this.#uses;
     // An action after going back in time abandons the future, and so its sentences.
     const events = live.frame?.view.events ?? 0;
-    store.set({ told: store.state.told?.filter((it) => it.events <= events) });
+    const told = store.state.told?.filter((it) => it.events <= events);
+    store.set({ told, hasUnseenStart: false });
+    this.#endRest();
     if (by === "person") {
       // The next frame must find the action in the recording, because it may end the captions.
       live.run?.checkpoint();
@@ -144,6 +187,7 @@ export class Tour {
         changed: () => this.#publish(),
         ended: () => {
           this.#live = undefined;
+          pace.endStep();
           this.#publish();
         },
       });
@@ -167,9 +211,32 @@ export class Tour {
       this.on("skip");
     }
     this.#applyRule();
+    if (this.#isAtEnd) {
+      this.#hasRested = true;
+      this.#uses.pace.rest();
+    }
+  }
+
+  get #isAtEnd(): boolean {
+    const { store, live, pace } = this.#uses;
+    const { run } = live;
+    // A promise of an answer would hang while the run rests.
+    if (!this.room?.ends || this.#hasRested || !pace.playing || !run || run.waiting > 0) {
+      return false;
+    }
+    const plot = [captionsAt(store.state, 0), run.scenario.actions, run.openedActions];
+    return plot.some((steps) => steps.length > 0) && Boolean(this.#live?.isFinished);
+  }
+
+  #endRest(): void {
+    const { store, pace } = this.#uses;
+    if (store.state.isResting) {
+      pace.play();
+    }
   }
 
   #moved(): void {
+    this.#hasRested = Boolean(this.#uses.store.state.isResting);
     this.#topics.forgetFrom(this.#uses.live.run?.look((world) => world.events) ?? 0);
     this.voice.clear();
     this.on("move");
@@ -185,6 +252,9 @@ export class Tour {
           display.showReplay(replay.run, replay.frame);
         }
         return undefined;
+      },
+      get isWaiting() {
+        return replay.pacer.isWaiting;
       },
       observe: () => (replay.isOver ? this.on("replayed") : this.#publish()),
       changed: () => this.on("replayed"),
@@ -213,7 +283,12 @@ export class Tour {
     }
     if (changes("run") && after.run) {
       const { keptEvents } = after.run;
-      after.run.scripted = () => this.on("skip");
+      after.run.scripted = () => {
+        this.#endRest();
+        this.on("skip");
+      };
+      // A figure that returns to the screen gets a new run, and still rests.
+      this.#hasRested = Boolean(after.isResting);
       this.#topics.forgetFrom(keptEvents);
       store.set({
         told: keptEvents > 0 ? after.told?.filter((it) => it.events <= keptEvents) : undefined,

@@ -25,10 +25,18 @@ const BUDGET_MS = 10;
  * up.
  */
 const FRAME_MS_MAX = 100;
+/** When time begins to wait for the reader, the labels glide to their places in this many frames. */
+const SETTLING_FRAMES = 12;
+/** Some parts skip most frames, so they get one more frame after this long. */
+const SLOW_PARTS_MS = 600;
+/** The interval at which a settled picture counts the reading time, without drawing. */
+const READING_MS = 50;
 
 export interface FrameSink {
   /** Draws the world at `nowUs`. The notices describe the events since the previous frame. */
   frame(nowUs: number, notices: Notice[]): void;
+  /** Shows a moment to the flows alone. The next frame draws its notices. */
+  pass(nowUs: number, notices: Notice[]): void;
   /** Called during and at the end of a seek that started at the moment `from`. */
   moved(progress: SeekProgress, from: When | undefined): void;
   /** Called when a frame fails for any reason. The loop then requests no further frame. */
@@ -50,6 +58,8 @@ export class FrameLoop {
   #cancelRedraw: (() => void) | undefined;
   #stopped = false;
   #slipping = false;
+  /** The frames that the picture still gets while time waits for the reader. */
+  #settling: { frames: number; lastMs: number } | undefined;
   /** True while a seek is in progress. `#from` is the moment at which the seek started. */
   #seeking = false;
   #from: When | undefined;
@@ -84,7 +94,13 @@ export class FrameLoop {
    */
   skipWallTime(): void {
     this.#lastMs = undefined;
+    this.#pace.quiet.resumed();
     this.redraw();
+  }
+
+  /** Draws the current moment at once, so that the flows have seen it. */
+  drawNow(): void {
+    this.#sink.frame(this.#clockUs, this.#run.takeNotices());
   }
 
   /** Runs the next event of any kind immediately. */
@@ -163,9 +179,7 @@ export class FrameLoop {
     this.#requested = true;
     this.#run.clock.nextFrame((nowMs) => {
       this.#requested = false;
-      if (this.#isInSight() && !this.#stopped) {
-        this.#frame(nowMs);
-      }
+      this.#frame(nowMs, true);
     });
   }
 
@@ -175,7 +189,11 @@ export class FrameLoop {
     this.#stopped = true;
   }
 
-  #frame(nowMs: number): void {
+  /** Lets time pass. Unless `isWanted`, nothing is drawn while time still waits for the reader. */
+  #frame(nowMs: number, isWanted: boolean): void {
+    if (!this.#isInSight() || this.#stopped) {
+      return;
+    }
     this.#cancelRedraw?.();
     const isBehind = nowMs - (this.#lastMs ?? 0) >= FRAME_MS_MAX;
     try {
@@ -185,9 +203,11 @@ export class FrameLoop {
         this.#arrive(this.#run.seekOn());
       } else if (this.#pace.isRunning) {
         const untilUs = this.#pace.after(this.#clockUs, this.#elapsedMs(nowMs));
-        if (untilUs !== undefined) {
-          this.#run.enter((world) => this.#runTo(world, untilUs, notices));
+        if (!isWanted && this.#pace.isWaiting && nowMs < (this.#settling?.lastMs ?? 0)) {
+          this.#countReadingSoon();
+          return;
         }
+        this.#play(untilUs, notices);
       }
       notices.push(...this.#run.takeNotices());
       this.#sink.frame(this.#clockUs, notices);
@@ -203,13 +223,40 @@ export class FrameLoop {
       return;
     }
     this.#pace.reached(this.#clockUs);
-    if (this.#pace.isRunning || this.#seeking) {
-      this.#redrawAfter(isBehind || this.#seeking ? 0 : this.#pace.restMs);
+    if (this.#settle(nowMs, isWanted)) {
+      this.#countReadingSoon();
+    } else if (this.#pace.isRunning || this.#seeking) {
+      // The rest counts from the frame's start, so that a slow frame does not lengthen it.
+      const restMs = this.#pace.restMs - (this.#run.clock.nowMs() - nowMs);
+      this.#redrawAfter(isBehind || this.#seeking ? 0 : restMs);
     } else if (this.#run.recordsInMs > 0) {
       // The recording lacks the latest changes, and only a frame updates it. No frames run while
       // paused, so schedule one.
       this.#redrawAfter(this.#run.recordsInMs);
     }
+  }
+
+  /** Counts a drawn frame. Returns true if time waits for the reader, and the picture has settled. */
+  #settle(nowMs: number, isWanted: boolean): boolean {
+    if (!this.#pace.isWaiting) {
+      this.#settling = undefined;
+      return false;
+    }
+    // A part that asks for a further frame has changed the picture, which settles anew.
+    if (!this.#settling || (isWanted && this.#settling.frames === 0)) {
+      this.#settling = { frames: SETTLING_FRAMES, lastMs: nowMs + SLOW_PARTS_MS };
+    }
+    const { frames, lastMs } = this.#settling;
+    this.#settling = {
+      frames: Math.max(0, frames - 1),
+      lastMs: nowMs < lastMs ? lastMs : Infinity,
+    };
+    return frames <= 1;
+  }
+
+  #countReadingSoon(): void {
+    const { clock } = this.#run;
+    this.#cancelRedraw = clock.after(READING_MS, () => this.#frame(clock.nowMs(), false));
   }
 
   #redrawAfter(ms: number): void {
@@ -224,7 +271,8 @@ export class FrameLoop {
   #elapsedMs(nowMs: number): number {
     const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
     this.#lastMs = nowMs;
-    return elapsedMs;
+    // A frame's time may lie slightly before that of the timer which has just run.
+    return Math.max(0, elapsedMs);
   }
 
   /** Reports that a seek in progress has ended where it is, as any change to the world makes it do. */
@@ -250,9 +298,31 @@ export class FrameLoop {
     this.#sink.moved(progress, from);
   }
 
-  /** Runs all events that are due by `untilUs`, as far as the frame's time budget allows. */
-  #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
+  /**
+   * Runs to `firstUs`. A frame that hurries goes on from there, and the flows see each moment at which they
+   * stop it. They thus find the same facts as at the usual speed.
+   */
+  #play(firstUs: number | undefined, notices: Notice[]): void {
+    const pace = this.#pace;
     const deadlineMs = this.#run.clock.nowMs() + BUDGET_MS;
+    const hurries = () =>
+      pace.playing && this.#clockUs < pace.hurriesToUs && this.#run.clock.nowMs() <= deadlineMs;
+    let nextUs = firstUs;
+    while (nextUs !== undefined) {
+      const untilUs = nextUs;
+      this.#run.enter((world) => this.#runTo(world, untilUs, notices, deadlineMs));
+      if (hurries()) {
+        this.#sink.pass(this.#clockUs, notices.splice(0));
+      }
+      nextUs = hurries() ? pace.after(this.#clockUs, 0) : undefined;
+      if (nextUs === this.#clockUs) {
+        return;
+      }
+    }
+  }
+
+  /** Runs all events that are due by `untilUs`, as far as the frame's time budget allows. */
+  #runTo(world: Simulation, untilUs: number, notices: Notice[], deadlineMs: number): void {
     const singly = isSlowMotion(this.#pace.speed);
     const most = EVENTS_BETWEEN_NOTICES;
     const eventsMax = this.#pace.eventsMax - world.events;

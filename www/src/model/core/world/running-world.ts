@@ -95,6 +95,8 @@ export class RunningWorld {
   /** True for the run of a table of logs whose leaders write no opening no-op, which is not a bug. */
   readonly omitsNoOps: boolean;
   readonly seed: number;
+  /** The times of the scenario's actions, in order. A file may list them in any. @internal */
+  readonly scheduledUs: readonly number[];
   readonly clock: Clock;
   readonly details: DetailCache;
   /** The trace of recent events and their causes, if a part has requested one. */
@@ -138,6 +140,7 @@ export class RunningWorld {
     this.omitsNoOps =
       this.scenario.flaw !== undefined && omitsNoOps({ ...this.scenario, rules: [] });
     this.seed = core.seed;
+    this.scheduledUs = this.scenario.actions.map(({ at_us }) => at_us).sort((a, b) => a - b);
     this.#seen = { recording: this.#record(), events: core.events };
     this.openedActions = this.#done;
   }
@@ -288,7 +291,7 @@ export class RunningWorld {
   get nextActionUs(): number {
     const { events, at_us: nowUs } = this.now;
     return Math.min(
-      this.scenario.actions.find(({ at_us }) => at_us > nowUs)?.at_us ?? Infinity,
+      this.scheduledUs.find((atUs) => atUs > nowUs) ?? Infinity,
       this.#done.find(({ after_events }) => after_events >= events)?.at_us ?? Infinity,
     );
   }

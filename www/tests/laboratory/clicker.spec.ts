@@ -1,0 +1,268 @@
+/** “Step forward” and “Step back” while the narrator is on. */
+import type { Action } from "../../pkg/raftarium.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import type { Fact } from "../../src/model/core/tour/facts.js";
+import { expect } from "../cluster.js";
+import { FRAMES_MAX } from "../driver.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
+import { type Laboratory, test } from "./model.js";
+import { expectTrueFact } from "./reader.js";
+
+const PUT = { put: { key: "x", value: "1" } };
+const CRASH = { crash: { replica: 2 } };
+
+function begin(lab: Laboratory, scenario = "first-election", us = 1_000_000): void {
+  lab.controller.pace.speed = FIRST_SPEED;
+  lab.open(scenario, us);
+}
+
+/** Presses “Step forward”, and waits for the pause. Returns the fact that is then on screen, and the wall time. */
+function press(lab: Laboratory): { kind: Fact["kind"] | undefined; seconds: number } {
+  const { controller } = lab;
+  const startMs = controller.platform.nowMs();
+  COMMANDS.nextChange.run(controller);
+  for (let frames = 0; frames === 0 || controller.playing; frames += 1) {
+    if (frames > FRAMES_MAX) {
+      throw new Error("The press never ends.");
+    }
+    lab.drawFrame();
+  }
+  lab.drawFrame();
+  const seconds = (controller.platform.nowMs() - startMs) / 1000;
+  return { kind: controller.state.line?.fact?.kind, seconds };
+}
+
+/** Presses until a fact is on screen, and returns the fact after each press. */
+function pressUntil(lab: Laboratory, last: Fact["kind"]): string[] {
+  const kinds: string[] = [];
+  while (kinds.at(-1) !== last && kinds.length < 40) {
+    kinds.push(press(lab).kind ?? "nothing");
+  }
+  return kinds;
+}
+
+function pressBack(lab: Laboratory): number {
+  COMMANDS.previousChange.run(lab.controller);
+  lab.drawFrame();
+  return lab.view.events;
+}
+
+test("a failover takes a press for each sentence, also after “Skip”", ({ lab }) => {
+  for (const skips of [false, true]) {
+    begin(lab);
+    lab.apply(CRASH);
+    if (skips) {
+      lab.controller.tour.on("skip");
+      lab.playUntil(() => lab.view.now_us > 1_010_000);
+    }
+    expect(pressUntil(lab, "elected")).toEqual(["campaign", "vote", "elected"]);
+    const { events } = lab.view;
+    for (let frame = 0; frame < 100; frame += 1) {
+      lab.drawFrame();
+    }
+    expect([lab.view.events, lab.controller.state.line?.fact?.kind]).toEqual([events, "elected"]);
+  }
+});
+
+test("a put at a stale leader and its repair take at most 30 presses", ({ lab }) => {
+  begin(lab);
+  lab.addForm(() => "1");
+  lab.apply({ isolate: { replica: 2 } });
+  lab.controller.requests.putHere(2);
+  lab.drawFrame();
+  const stale = pressUntil(lab, "answer");
+  lab.apply({ heal_all: {} });
+  const kinds = [...stale, ...pressUntil(lab, "caught_up")];
+  expect(kinds).toEqual(expect.arrayContaining(["lacks_copies", "deposed", "conflict"]));
+  expect(kinds.length, kinds.join()).toBeLessThanOrEqual(30);
+});
+
+test("a second press goes on to the next sentence at once, and skips none", ({ lab }) => {
+  begin(lab);
+  lab.apply(CRASH);
+  COMMANDS.nextChange.run(lab.controller);
+  const kinds = [1, 2, 3].map(() => {
+    COMMANDS.nextChange.run(lab.controller);
+    lab.drawFrame(16);
+    return lab.controller.state.line?.fact?.kind;
+  });
+  expect(kinds).toEqual(["campaign", "vote", "elected"]);
+});
+
+test("a press is no action, so each of an author's captions gets one", ({ lab }) => {
+  begin(lab, "failover", 0);
+  const steps = Array.from({ length: 9 }, () => {
+    press(lab);
+    const fact = lab.controller.state.line?.fact;
+    return fact?.kind === "caption" && fact.step;
+  });
+  expect(steps).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
+});
+
+test("a press crosses the quiet time before a later action", ({ lab }) => {
+  begin(lab, "first-election", 60_000_000);
+  lab.apply(CRASH);
+  lab.goTo(1_000_000);
+  const { kind, seconds } = press(lab);
+  expect(kind).toBe("fault");
+  expect(seconds).toBeLessThan(12);
+});
+
+test("without a later action, a press takes a single step, or waits two election timeouts", ({
+  lab,
+}) => {
+  begin(lab);
+  press(lab);
+  expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
+  lab.controller.attempt({ crash: { replica: 4 } });
+  lab.drawFrame();
+  const { now_us } = lab.view;
+  press(lab);
+  expect(lab.view.now_us - now_us).toBe(600_000);
+});
+
+test("“Play”, “Skip” and a script's request end a press, and the run goes on", ({ lab }) => {
+  const { controller } = lab;
+  const enders = [
+    () => controller.play(),
+    () => controller.tour.on("skip"),
+    () => controller.ask(PUT),
+  ];
+  for (const end of enders) {
+    begin(lab);
+    lab.apply(CRASH);
+    COMMANDS.nextChange.run(controller);
+    lab.drawFrame();
+    void end();
+    for (let frame = 0; frame < 200; frame += 1) {
+      lab.drawFrame();
+    }
+    expect(controller.playing).toBe(true);
+  }
+});
+
+test("presses reach the halt at a harm", ({ lab }) => {
+  begin(lab, "ignores-older-log", 0);
+  for (let left = 40; left > 0 && !lab.controller.state.harm; left -= 1) {
+    press(lab);
+  }
+  expect(lab.controller.state.harm).toBeTruthy();
+});
+
+test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) => {
+  begin(lab);
+  lab.controller.tour.room = undefined;
+  lab.submit(PUT);
+  lab.playUntil(() => lab.view.replicas.every(({ log }) => log.last_index === 2));
+  lab.goTo(1_100_000);
+  lab.apply({ isolate: { replica: 4 } });
+  const cut = lab.view.events;
+  lab.goTo(5_000_000);
+  lab.controller.tour.room = { line: "reserved", isNarrow: false };
+  expect(pressBack(lab)).toBe(cut);
+  const lengths = [1, 2, 3, 4, 5].map(() => {
+    pressBack(lab);
+    return lab.view.replicas.filter(({ log }) => log.last_index === 2).length;
+  });
+  expect(lengths).toEqual([5, 4, 3, 2, 1]);
+});
+
+test("“Step back” visits the start of each sentence, which the next press plays again", ({
+  lab,
+}) => {
+  begin(lab);
+  lab.apply(CRASH);
+  pressUntil(lab, "elected");
+  const told = lab.controller.state.told ?? [];
+  const visited = [1, 2, 3].map(() => pressBack(lab));
+  expect(visited).toEqual(
+    told
+      .slice(0, -1)
+      .map(({ events }) => events)
+      .reverse(),
+  );
+  expect(pressUntil(lab, "elected")).toEqual(["fault", "campaign", "vote", "elected"]);
+});
+
+/** Collects the sentences that appear, each checked against the run. */
+function listen(lab: Laboratory, trail: () => string): string[] {
+  const texts: string[] = [];
+  lab.controller.observe({
+    stateChanged({ line: before }, { line }) {
+      if (line?.fact && line !== before) {
+        expectTrueFact(lab, trail());
+        texts.push(line.text);
+      }
+    },
+  });
+  return texts;
+}
+
+test("stepping gets the same sentences as playing, by hand and from the link", {
+  tag: "@wide",
+}, ({ lab }) => {
+  const { controller } = lab;
+  let trail = "";
+  const texts = listen(lab, () => trail);
+  const stepTo = (us: number) => {
+    while (lab.simulation.nowUs < us || controller.tour.pacer?.isUpToDate === false) {
+      press(lab);
+    }
+  };
+  controller.pace.speed = 1 / 2;
+  for (const seed of seeds(EVERY_CASE ? 21 : 4, 1)) {
+    const below = generator(seed);
+    const replicas = 3 + (seed % 7);
+    trail = `seed ${seed}:`;
+    lab.open({ replicas, seed });
+    texts.length = 0;
+    stepTo(500_000);
+    for (let left = 4; left > 0; left -= 1) {
+      const { leader = 1, now_us } = lab.view;
+      const replica = 1 + below(replicas);
+      const choices: Action[] = [
+        { crash: { replica: leader } },
+        { isolate: { replica: leader } },
+        { isolate: { replica } },
+        { partition: { groups: [[...new Set([leader, replica])]] } },
+        { time_out: { replica } },
+        { heal_all: {} },
+        { restart: { replica: "crashed" } },
+        { request: { operation: PUT } },
+        { request: { operation: PUT } },
+        { request: { operation: { get: { key: "x" } } } },
+      ];
+      const action = choices[below(choices.length)] as Action;
+      trail += ` ${JSON.stringify(action)}`;
+      controller.attempt(action);
+      controller.say("");
+      lab.drawFrame();
+      stepTo(now_us + 1 + below(2_000_000));
+      // An action would drop the sentences that still wait.
+      while (controller.tour.pacer?.hasWaitingFacts) {
+        press(lab);
+      }
+    }
+    const byHand = texts.splice(0);
+    const endUs = lab.simulation.nowUs;
+    expect(byHand.length, trail).toBeGreaterThan(4);
+    const link = controller.sharing.address()?.fragment ?? "";
+
+    controller.open(link);
+    COMMANDS.watchFromStart.run(controller);
+    texts.length = 0;
+    while (lab.simulation.nowUs < endUs || controller.tour.pacer?.isRead === false) {
+      lab.drawFrame();
+    }
+    expect(texts.slice(0, byHand.length), `played, ${trail}`).toEqual(byHand);
+
+    controller.open(link);
+    lab.goTo(0);
+    texts.length = 0;
+    while (texts.length < byHand.length && lab.simulation.nowUs <= endUs) {
+      press(lab);
+    }
+    expect(texts.slice(0, byHand.length), `stepped, ${trail}`).toEqual(byHand);
+  }
+});
