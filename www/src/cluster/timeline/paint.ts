@@ -176,7 +176,7 @@ function lookOf(what: TraceEvent): Look | undefined {
   }
   if ("done" in what) {
     const [name = ""] = Object.keys(what.done.action);
-    if (name === "request" || name === "mislead") {
+    if (name === "mislead") {
       return undefined;
     }
     if (HARMLESS.test(name)) {
@@ -250,4 +250,4 @@ const MENDED = /^(heal|restart|resume|rejoin|unclog|return|replace|release|mend)
  * their first leader with a timeout.
  */
 const HARMLESS =
-  /^(time_out|tick|deliver|persist|wake|offer|leave|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;
+  /^(request|time_out|tick|deliver|persist|wake|offer|leave|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;

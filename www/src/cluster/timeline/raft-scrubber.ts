@@ -29,6 +29,7 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { WINDOW } from "../ui/styles/widths.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
+import { actionMarks } from "./actions.js";
 import { ABOVE_AXIS, BAND, BAND_HEIGHT, drawScrubber, pinAt, SCRUBBER_HEIGHT } from "./paint.js";
 
 /** The interval between refreshes of the overview while the world runs. */
@@ -303,7 +304,9 @@ export class RaftScrubber extends Part {
     this.#seen = known;
     this.#seenMs = nowMs;
     const { from_us, to_us } = span;
-    this.#marks = run.look((world) => world.marks(branches.shown, from_us, to_us, MARKS_MAX)) ?? [];
+    const past = run.look((world) => world.marks(branches.shown, from_us, to_us, MARKS_MAX)) ?? [];
+    const actions = actionMarks(run, events ? endUs : -1);
+    this.#marks = [...past, ...actions.filter(({ at_us }) => at_us >= from_us && at_us < to_us)];
     const overview = this.#overview(run, branches.shown, span, width);
     const leftUs = shown?.parent === undefined ? undefined : shown.left_at.at_us;
     const brush = this.#surface.clear(width, SCRUBBER_HEIGHT);
@@ -342,7 +345,7 @@ export class RaftScrubber extends Part {
    * already shows the target.
    */
   #want(us: number): void {
-    const to = Math.min(Math.max(0, Math.round(us)), this.controller.time.endUs);
+    const to = Math.min(Math.max(0, Math.round(us)), this.controller.time.plannedUs);
     if (to !== this.#wantedUs) {
       this.#wantedUs = to;
       this.controller.time.seek({ to: { time_us: to } });

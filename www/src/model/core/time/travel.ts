@@ -178,9 +178,14 @@ export class TimeTravel {
     return Math.max(shown?.end.at_us ?? 0, live.frame?.nowUs ?? 0);
   }
 
+  /** The furthest moment of the shown branch, or of the scenario's last action. @internal */
+  get plannedUs(): number {
+    return Math.max(this.endUs, this.#uses.live.run?.scheduledUs.at(-1) ?? 0);
+  }
+
   /** The time span of the whole run, with some room for future events. */
   get whole(): Span {
-    return wholeRun(this.endUs);
+    return wholeRun(this.plannedUs);
   }
 
   /** Zooms the timeline in by a factor, around the displayed moment. */
