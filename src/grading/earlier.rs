@@ -1,17 +1,19 @@
 //! Finds today's students in the table that an earlier run wrote. The teacher may have typed marks into that table.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::class::Source;
 use super::table::{Row, Table};
 use crate::text::printable::printed;
 
-/// The values of an earlier output that the new results must keep or report.
+/// The values of an earlier output that the new results must report.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Earlier {
-    /// The cells in the column of points, by the position of the student.
+    /// The cells in the column of points that get a successor, by the position of the student.
     pub(super) marks: BTreeMap<usize, String>,
-    /// A description of each value for which the new table has no successor.
+    /// A description of each other mark in that column. Only `--force` drops these.
+    pub(super) dropped: Vec<String>,
+    /// A description of each value in the other columns for which the new table has no successor.
     pub(super) removed: Vec<String>,
 }
 
@@ -52,12 +54,16 @@ impl StudentRows {
         self.cells[student].get(column).map_or("", String::as_str)
     }
 
-    /// Returns the student who has each value in these columns, or `None` if several students have it.
+    fn key(&self, student: usize, columns: &[usize]) -> String {
+        key(columns, |column| self.cell(student, column))
+    }
+
+    /// Returns the student who has each value in these columns, in lower case, or `None` if several students have it.
     fn index(&self, columns: &[usize]) -> BTreeMap<String, Option<usize>> {
         let mut index = BTreeMap::new();
         for student in 0..self.cells.len() {
             index
-                .entry(key(columns, |column| self.cell(student, column)))
+                .entry(self.key(student, columns).to_lowercase())
                 .and_modify(|only| *only = None)
                 .or_insert(Some(student));
         }
@@ -95,11 +101,14 @@ impl<'a> MatchedRows<'a> {
         for row in old.students() {
             let mut found: BTreeSet<usize> = identifiers
                 .iter()
-                .filter_map(|(column, index)| *index.get(&matched.key(row, column))?)
+                .filter_map(|(column, index)| {
+                    *index.get(&matched.key(row, column).to_lowercase())?
+                })
                 .collect();
             // A name does not overrule the identifiers, because a namesake must not get the mark.
             if !found.is_empty() || matched.key(row, &new.identifiers).is_empty() {
-                found.extend(names.get(&matched.key(row, &new.name)).copied().flatten());
+                let name = matched.key(row, &new.name).to_lowercase();
+                found.extend(names.get(&name).copied().flatten());
             }
             let student = if found.len() == 1 {
                 found.pop_first()
@@ -115,6 +124,28 @@ impl<'a> MatchedRows<'a> {
             student.take_if(|student| claims[*student] > 1);
         }
         matched
+    }
+
+    /// Matches the remaining rows that are unchanged in the columns `copied`, such as those of namesakes without an
+    /// identifier. Equal rows are matched in their order.
+    pub(super) fn match_unchanged(&mut self, copied: &[usize]) {
+        let taken: BTreeSet<usize> = self
+            .rows
+            .iter()
+            .filter_map(|(_, student)| *student)
+            .collect();
+        let mut free: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
+        for student in (0..self.new.cells.len()).filter(|student| !taken.contains(student)) {
+            let cells = self.new.key(student, copied);
+            free.entry(cells).or_default().push_back(student);
+        }
+        free.remove("");
+        for position in 0..self.rows.len() {
+            if let (row, None) = self.rows[position] {
+                let equal = free.get_mut(&self.key(row, copied));
+                self.rows[position].1 = equal.and_then(VecDeque::pop_front);
+            }
+        }
     }
 
     /// True if at least half of the old students remain. Another class's table may have the same columns.
@@ -142,42 +173,36 @@ impl<'a> MatchedRows<'a> {
     }
 
     /// Collects the marks in the column `points`, and the values that disappear from the columns `copied`.
-    /// A mark that `may_keep` rejects is only reported.
+    /// `would_drop` takes the position of a remaining student, and the mark.
     pub(super) fn earlier(
         &self,
         points: Option<usize>,
         copied: &[usize],
-        may_keep: impl Fn(&Row, &str) -> bool,
+        would_drop: impl Fn(usize, &str) -> bool,
     ) -> Earlier {
         let mut earlier = Earlier::default();
         for &(row, student) in &self.rows {
-            let mark = points.map_or("", |column| self.cell(row, column));
-            let mut removed = Vec::new();
-            if let Some(student) = student {
-                if may_keep(row, mark) {
-                    earlier.marks.insert(student, mark.into());
-                } else {
-                    removed.push(mark);
-                }
-                let emptied = copied
-                    .iter()
-                    .filter(|column| !is_value(self.new.cell(student, **column)));
-                removed.extend(emptied.map(|column| self.cell(row, *column)));
-            } else {
-                removed.push(if is_value(mark) {
-                    mark
-                } else {
-                    "unmatched row"
-                });
-            }
             let mut name = self.key(row, &self.new.name);
             if name.is_empty() {
                 name = self.key(row, &self.new.identifiers);
             }
-            let removed = removed.into_iter().filter(|cell| is_value(cell));
-            earlier
-                .removed
-                .extend(removed.map(|value| named_value(&name, value)));
+            let mark = points.map_or("", |column| self.cell(row, column));
+            match student {
+                None if !is_value(mark) => {
+                    earlier.removed.push(named_value(&name, "unmatched row"));
+                }
+                Some(student) if !is_value(mark) || !would_drop(student, mark) => {
+                    earlier.marks.insert(student, mark.into());
+                }
+                _ => earlier.dropped.push(named_value(&name, mark)),
+            }
+            let Some(student) = student else { continue };
+            for &column in copied {
+                let old = self.cell(row, column);
+                if is_value(old) && !is_value(self.new.cell(student, column)) {
+                    earlier.removed.push(named_value(&name, old));
+                }
+            }
         }
         earlier
     }

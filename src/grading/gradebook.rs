@@ -132,7 +132,7 @@ impl Target {
 
     /// Returns the warnings that the teacher should read before importing the table.
     pub(super) fn warnings(&self, class: &Class, students: &[GradedStudent]) -> Vec<String> {
-        let mut warnings = self.marks(class).warnings(&self.heading, students);
+        let mut warnings = Vec::from_iter(self.marks(class).warning(&self.heading, students));
         let heading = &self.heading;
         let Some(main) = class.main() else {
             return warnings;
@@ -191,9 +191,9 @@ impl Target {
     /// Returns the table with the points, in UTF-8.
     pub(super) fn write(&self, class: &Class, students: &[GradedStudent]) -> String {
         match class.main() {
-            Some(main) if self.converts_quiz => self.for_canvas(class, main, students),
+            Some(main) if self.converts_quiz => self.for_canvas(main, students),
             Some(main) => self.fill(class, main, students),
-            None => self.new_table(class, students),
+            None => self.new_table(students),
         }
     }
 
@@ -298,9 +298,8 @@ impl Target {
                 continue;
             }
             let is_title = table.heading.is_some_and(|heading| index < heading);
-            let value = match student.and_then(|student| self.marks(class).new_mark(student, mark))
-            {
-                Some(points) => Some(points),
+            let value = match student.and_then(|student| student.points) {
+                Some(points) => Some(points.text(mark)),
                 None if self.column.is_some() || is_title => None,
                 None if table.heading == Some(index) => Some(self.heading.clone()),
                 None if !row.is_student && row.is_points_possible() => Some(self.total.text(mark)),
@@ -328,14 +327,14 @@ impl Target {
             if has_end_mark {
                 cells[table.width - 1] = "#".into();
             }
-            let points = self.marks(class).new_mark(student, mark);
+            let points = student.points.map(|points| points.text(mark));
             add(cells, Some(points.unwrap_or_default()));
         }
         text
     }
 
     /// Converts a Canvas quiz report to a table with the students' points that Canvas's gradebook can import.
-    fn for_canvas(&self, class: &Class, quiz: &Source, students: &[GradedStudent]) -> String {
+    fn for_canvas(&self, quiz: &Source, students: &[GradedStudent]) -> String {
         let mut text = String::new();
         let mut add = |values: [&str; 5], points: &str| {
             text.push_str(&record(values.into_iter().chain([points])));
@@ -344,10 +343,7 @@ impl Target {
         add(["Points Possible", "", "", "", ""], &self.total.text('.'));
         for student in students {
             if let Some(row) = student.row {
-                add(
-                    canvas_cells(&quiz.table, row),
-                    &self.marks(class).new_mark(student, '.').unwrap_or_default(),
-                );
+                add(canvas_cells(&quiz.table, row), &student.points_text());
             }
         }
         text
@@ -355,7 +351,7 @@ impl Target {
 
     /// Returns a new table with each student's name, points, result, notes and code. It is used if the input
     /// has no table.
-    fn new_table(&self, class: &Class, students: &[GradedStudent]) -> String {
+    fn new_table(&self, students: &[GradedStudent]) -> String {
         let mut text = String::from(BYTE_ORDER_MARK);
         text.push_str(&record(
             ["Name", &self.heading].into_iter().chain(NEW_COLUMNS),
@@ -365,7 +361,7 @@ impl Target {
             let notes = student.remarks().join("; ");
             text.push_str(&record([
                 &student.label,
-                &self.marks(class).new_mark(student, '.').unwrap_or_default(),
+                &student.points_text(),
                 &student.verdict(),
                 &notes,
                 code,

@@ -1,4 +1,7 @@
-//! Keeps or reports the marks that are already in the column of points, in the input or in the earlier output.
+//! The marks that are already in the column of points.
+//!
+//! A mark of the input stays unless the student gets points. A mark of the earlier output never stays, because that file
+//! does not show which homework it is for.
 
 use super::class::Source;
 use super::columns::TableKind;
@@ -14,65 +17,55 @@ pub(super) struct Marks<'a> {
 }
 
 impl Marks<'_> {
-    /// Withholds the points of a student whom a table marks as excused, so that the mark stays.
-    /// Also flags any other mark that is kept from the earlier output, which may belong to another homework.
-    pub(super) fn keep_standing(&self, student: &mut GradedStudent) {
-        let old = self.standing_mark(student);
+    /// Withholds the points of a student whom the input marks as excused, so that the mark stays.
+    pub(super) fn keep_excused(&self, student: &mut GradedStudent) {
+        let old = self.input_mark(student);
         if is_excused(old) {
             student.review(format!("excused: “{old}” stays unless you enter points"));
             student.points = None;
-        } else if student.points.is_none() && old != self.input_mark(student) {
-            student.review(
-                "keeps the mark in the earlier output; check that it is for this exercise".into(),
-            );
         }
     }
 
-    /// Returns the text for a student's cell, or `None` if the input's cell stays.
-    pub(super) fn new_mark(&self, student: &GradedStudent, decimal_mark: char) -> Option<String> {
-        if let Some(points) = student.points {
-            return Some(points.text(decimal_mark));
-        }
-        let standing = self.standing_mark(student);
-        (standing != self.input_mark(student)).then(|| standing.into())
+    /// True if the results lack this mark of the earlier output, and have no value that takes its place. Points do not take
+    /// the place of an excuse.
+    pub(super) fn would_drop(&self, student: &GradedStudent, mark: &str) -> bool {
+        let is_replaced = student.points.is_some() || is_value(self.teachers_mark(student));
+        !is_same(mark, self.input_mark(student)) && (is_excused(mark) || !is_replaced)
     }
 
-    /// Lists each mark that is replaced, and each that is taken from the earlier output.
-    pub(super) fn warnings(&self, heading: &str, students: &[GradedStudent]) -> Vec<String> {
-        let is_quiz = self.is_quiz();
+    /// Describes how the teacher gets a mark into the results, as the end of a sentence.
+    pub(super) fn how_to_keep(&self, heading: &str) -> String {
+        let table = match self.main {
+            Some(main) if !self.is_quiz() => &main.title,
+            _ => "a class list that you add to the inputs",
+        };
+        format!(
+            "copy them into a column “{heading}” of {table}, or enter points in a file for --answers"
+        )
+    }
+
+    /// Lists each mark that is replaced.
+    pub(super) fn warning(&self, heading: &str, students: &[GradedStudent]) -> Option<String> {
         let mut replaced = Vec::new();
-        let mut kept = Vec::new();
         for student in students {
-            let input = self.input_mark(student);
-            let new = self.new_mark(student, '.');
-            if let (None, Some(mark)) = (student.points, &new) {
-                kept.push(named_value(&student.name, mark));
-            }
-            let new = new.as_deref().unwrap_or(input);
-            let mut old = vec![if is_quiz { "" } else { input }, &student.earlier_mark];
+            let points = student.points.map(|points| points.text('.'));
+            let new = points.as_deref().unwrap_or(self.input_mark(student));
+            let mut old = vec![self.teachers_mark(student), &student.earlier_mark];
             old.retain(|old| is_value(old) && !is_same(old, new));
             old.dedup_by(|one, other| is_same(one, other));
             replaced.extend(old.iter().map(|old| named_value(&student.name, old)));
         }
-        let replaced = values_warning(
+        values_warning(
             &format!("Earlier values in “{heading}” are replaced"),
             &replaced,
-        );
-        let kept = values_warning(
-            &format!("Values in “{heading}” are kept from the earlier output"),
-            &kept,
-        );
-        replaced.into_iter().chain(kept).collect()
+        )
     }
 
-    /// Returns the mark that a student has unless the grader gives points. The input is newer than the earlier output.
-    fn standing_mark<'a>(&'a self, student: &'a GradedStudent) -> &'a str {
-        let input = self.input_mark(student);
-        let earlier = &student.earlier_mark;
-        if is_excused(earlier) && self.is_quiz() || is_value(earlier) && !is_value(input) {
-            earlier
+    fn teachers_mark(&self, student: &GradedStudent) -> &str {
+        if self.is_quiz() {
+            ""
         } else {
-            input
+            self.input_mark(student)
         }
     }
 
@@ -95,10 +88,12 @@ pub(super) fn values_warning(statement: &str, values: &[String]) -> Option<Strin
     (!values.is_empty()).then(|| format!("{statement}: {} ({}).", values.len(), values.join("; ")))
 }
 
-pub(super) fn is_excused(mark: &str) -> bool {
+fn is_excused(mark: &str) -> bool {
     ["ex", "excused"].contains(&&*mark.to_lowercase())
 }
 
 fn is_same(one: &str, other: &str) -> bool {
-    one == other || Points::parse(one).is_some_and(|points| Points::parse(other) == Some(points))
+    one == other
+        || is_excused(one) && is_excused(other)
+        || Points::parse(one).is_some_and(|points| Points::parse(other) == Some(points))
 }

@@ -5,7 +5,7 @@
 //! 3. `class` collects the entries, and `matching` gives each to its students or makes it a question for the teacher.
 //! 4. [`Replayer`] replays each code, and `marker`, `number` and `copies` decide what each student gets.
 //! 5. `sheet`, `questions` and `gradebook` write the results, and `replacing` decides which file they may replace.
-//!    `earlier` finds the marks in that file, and `marks` keeps or reports them.
+//!    `earlier` finds the marks in that file, and `marks` decides which of them would be lost.
 //!
 //! Every file, sheet and row is used, or is named in the results.
 //!

@@ -2,7 +2,7 @@
 //!
 //! A table must keep every filled cell outside the columns that the command computes. Inputs and files with codes,
 //! which can't be made again, must also hold earlier results. As an exception, a newer export of the same class renews
-//! its own rows and columns in the earlier results.
+//! its own rows and columns in the earlier results. In the column of points, a mark may be replaced, but not dropped.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -10,7 +10,8 @@ use std::ops::Range;
 use super::class::Source;
 use super::earlier::{Earlier, MatchedRows};
 use super::files::{normalised, plain_text};
-use super::marks::is_excused;
+use super::gradebook::Target;
+use super::marks::values_warning;
 use super::sheet::summary;
 use super::table::{Row, Table};
 use super::{Grading, codes, lines};
@@ -57,7 +58,7 @@ impl Grading {
 
     /// Checks that the results may replace a file with these bytes, which the command reads under the paths `read_as`.
     /// Call this after [`prepare`](Self::prepare). It may replay the codes. If the file is an earlier output,
-    /// [`finish`](Self::finish) then keeps or reports its marks. It does so after a refusal too, which `--force` overrules.
+    /// [`finish`](Self::finish) then reports its values. It does so after a refusal too, which `--force` overrules.
     ///
     /// # Errors
     /// Returns the reason why the file must stay.
@@ -81,8 +82,7 @@ impl Grading {
             Table::read(&lines::split(&text))
         };
 
-        let submitted = self.codes_outside(&paths);
-        let has_other_codes = !held.is_empty() && held.is_disjoint(&submitted);
+        let has_other_codes = !held.is_empty() && held.is_disjoint(&self.codes_outside(&paths));
         let effect = if is_text_or_json_results(&text, !held.is_empty()) {
             Effect::RenewsResults
         } else {
@@ -90,7 +90,6 @@ impl Grading {
                 &text,
                 old.as_ref(),
                 !paths.is_empty(),
-                &submitted,
                 has_other_codes,
                 format,
             )?
@@ -103,29 +102,43 @@ impl Grading {
         let is_only_source = !paths.is_empty() && has_other_codes;
         let is_protected = !extends_list && (!held.is_empty() || !paths.is_empty());
         let reason = match effect {
-            Effect::RenewsResults if !is_only_source => return Ok(()),
-            Effect::OnlyAdds if !is_protected => return Ok(()),
+            Effect::RenewsResults if !is_only_source => None,
+            Effect::OnlyAdds if !is_protected => None,
             Effect::Loses(cell) if !is_protected || paths.is_empty() && !has_other_codes => {
-                return Err(format!(
-                    "the output would lose this table's cell “{}”",
-                    printed(&cell)
-                ));
+                Some(format!("lose this table's cell “{}”", printed(&cell)))
             }
-            _ if !held.is_empty() => "this file, which holds students' codes",
-            _ if !paths.is_empty() => "this input",
-            _ => "this file, which does not hold earlier results of this kind",
+            _ if !held.is_empty() => Some("replace this file, which holds students' codes".into()),
+            _ if !paths.is_empty() => Some("replace this input".into()),
+            _ => Some("replace this file, which does not hold earlier results of this kind".into()),
         };
-        Err(format!("the output would replace {reason}"))
+        let reasons: Vec<String> = reason.into_iter().chain(self.dropped_marks()?).collect();
+        if reasons.is_empty() {
+            return Ok(());
+        }
+        Err(format!("the output would {}", reasons.join(", and ")))
     }
 
-    /// Compares a file's text, and the table in it, with the results, and stores its marks. `submitted` has the codes of
-    /// the other inputs. `has_other_codes` is true if the file has codes, but none of those.
+    /// Returns the part of a refusal that lists the dropped marks, if there are any. The caller's advice follows it.
+    fn dropped_marks(&self) -> Result<Option<String>, String> {
+        let Some(list) = values_warning("drop marks that the inputs lack", &self.earlier.dropped)
+        else {
+            return Ok(None);
+        };
+        let target = Target::new(&self.class, self.replayer.exercise(), &self.options);
+        let target = target.map_err(|error| error.fault)?;
+        let how = target.marks(&self.class).how_to_keep(&target.heading);
+        Ok(Some(format!(
+            "{list} If they are for this exercise, keep them: {how}. Otherwise grade without them"
+        )))
+    }
+
+    /// Compares a file's text, and the table in it, with the results, and stores its marks. `has_other_codes` is true if
+    /// the file has codes, but none of the other inputs' codes.
     fn effect_on(
         &mut self,
         text: &str,
         old: Option<&Table>,
         is_input: bool,
-        submitted: &BTreeSet<String>,
         has_other_codes: bool,
         format: ResultsFormat,
     ) -> Result<Effect, String> {
@@ -161,7 +174,8 @@ impl Grading {
         let computed = if has_results { layout.computed } else { 0..0 };
         let mut copied: Vec<usize> = columns.iter().flatten().copied().collect();
         copied.retain(|column| !computed.contains(column));
-        let matched = MatchedRows::new(old, &columns, &students);
+        let mut matched = MatchedRows::new(old, &columns, &students);
+        matched.match_unchanged(&copied);
 
         // An export without points, and the results of another homework or class, have the same columns too.
         let is_graded_export = has_results
@@ -188,16 +202,8 @@ impl Grading {
         }
         let points = (format == ResultsFormat::Gradebook).then_some(computed.start);
         if has_results {
-            let is_same_work = !has_other_codes && (lost.is_none() || matched.is_same_class());
-            // The points beside a code that is gone were given for that code.
-            let is_current = |cell: &String| {
-                intact_codes(cell)
-                    .iter()
-                    .all(|code| submitted.contains(code))
-            };
-            self.earlier = matched.earlier(points, &copied, |row, mark| {
-                is_same_work && (is_excused(mark) || row.cells.iter().all(is_current))
-            });
+            let would_drop = |student, mark: &str| sheet.would_drop(student, mark);
+            self.earlier = matched.earlier(points, &copied, would_drop);
         }
         Ok(match lost {
             Some(cell) => Effect::Loses(cell.into()),

@@ -94,7 +94,7 @@ impl Sheet {
         }
         for (result, student) in students.iter_mut().zip(&class.matched.students) {
             result.note_doubts(student, &class.matched.students, target.total);
-            target.marks(&class).keep_standing(result);
+            target.marks(&class).keep_excused(result);
             result.enter(&student.entered, target.total);
         }
         let questions = class.matched.questions.iter();
@@ -109,6 +109,10 @@ impl Sheet {
                 printed(key)
             )
         }));
+        input_warnings.extend(values_warning(
+            "Marks of the earlier output are dropped",
+            &earlier.dropped,
+        ));
         input_warnings.extend(values_warning(
             "Values of the earlier output are not kept",
             &earlier.removed,
@@ -195,6 +199,12 @@ impl Sheet {
 
     pub(super) fn gradebook_rows(&self) -> StudentRows {
         self.target.rows(&self.class, &self.report.students)
+    }
+
+    /// True if the gradebook would drop a mark that the earlier output has for the student at this position.
+    pub(super) fn would_drop(&self, student: usize, mark: &str) -> bool {
+        let marks = self.target.marks(&self.class);
+        marks.would_drop(&self.report.students[student], mark)
     }
 
     /// Returns the main input table, if every student has a row in it.
@@ -333,12 +343,11 @@ impl Sheet {
             );
         }
         let mut warnings = self.report.warnings.clone();
-        let marks = self.target.marks(&self.class);
         let empty = self
             .report
             .students
             .iter()
-            .filter(|student| marks.new_mark(student, '.').is_none())
+            .filter(|student| student.points.is_none())
             .count();
         if empty > 0 {
             warnings.push(format!(

@@ -76,7 +76,7 @@ pub(super) struct GradedStudent {
     /// The student's row in the main table.
     #[serde(skip)]
     pub(super) row: Option<usize>,
-    /// The student's cell in the column of points of the earlier output, or an empty text.
+    /// The student's cell in the column of points of the earlier output, unless that mark is dropped.
     #[serde(skip)]
     pub(super) earlier_mark: String,
 }

@@ -34,6 +34,7 @@ export function guardsOutputs(/** @type {string} */ program, /** @type {string} 
     const { status, stderr, before, after } = run(line, ...flags);
     assert.ok(status === 2 && stderr.trimEnd().endsWith(advice), `${line}: ${stderr}`);
     assert.equal(after, before, line);
+    return stderr;
   }
 
   for (const line of gradings(CASES.always_refused)) {
@@ -50,9 +51,16 @@ export function guardsOutputs(/** @type {string} */ program, /** @type {string} 
     const { status, stderr } = run(line);
     assert.ok(status === 0 || status === 1, `${line}: ${stderr}`);
   }
-  for (const { line, writes, reports } of CASES.regraded) {
+  for (const { first, line, drops, writes, reports } of CASES.regraded) {
     fill(folder);
-    const { after, stderr } = run(line);
+    if (first) assert.notEqual(run(first).status, 2, first);
+    if (drops) {
+      const refusal = assertRefused(line, "or add --force");
+      for (const part of [drops, "keep them"]) assert.ok(refusal.includes(part), `${line}: ${refusal}`);
+    }
+    const { status, after, stderr } = drops ? run(line, "--force") : run(line);
+    assert.notEqual(status, 2, `${line}: ${stderr}`);
+    if (drops) assert.ok(stderr.includes(`dropped: ${drops}`), `${line}: ${stderr}`);
     for (const part of writes) assert.ok(after?.replaceAll(CASES.code, "CODE").includes(part), `${line}: ${after}`);
     for (const part of reports) assert.ok(stderr.includes(part), `${line}: ${stderr}`);
   }

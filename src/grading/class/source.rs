@@ -20,7 +20,7 @@ pub(in crate::grading) struct Source {
     /// True if the table has students' answers, although none of them is a code.
     pub(super) is_form_without_codes: bool,
     /// The name of the table's first file or sheet in a warning.
-    pub(super) title: String,
+    pub(in crate::grading) title: String,
 }
 
 impl Source {

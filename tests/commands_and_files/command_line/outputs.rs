@@ -27,7 +27,11 @@ struct Cases {
 /// A line that ends with an earlier output, and parts of the new output and of the warnings.
 #[derive(Deserialize)]
 struct Regraded {
+    /// The line that writes the earlier output, unless that is one of the files.
+    first: Option<String>,
     line: String,
+    /// The number and the list of the marks that only `--force` drops.
+    drops: Option<String>,
     writes: Vec<String>,
     reports: Vec<String>,
 }
@@ -74,7 +78,7 @@ fn forced(line: &str) -> String {
     line.replacen(' ', " --force ", 1)
 }
 
-fn assert_refused(folder: &Path, line: &str, advice: &str) {
+fn assert_refused(folder: &Path, line: &str, advice: &str) -> Output {
     let before = files_in(folder);
     let output = run(folder, line);
     assert_eq!(output.status.code(), Some(2), "{line}: {output:?}");
@@ -86,6 +90,7 @@ fn assert_refused(folder: &Path, line: &str, advice: &str) {
         output.stdout.is_empty() && files_in(folder) == before,
         "{line}"
     );
+    output
 }
 
 #[test]
@@ -125,17 +130,31 @@ fn only_force_replaces_a_file_that_the_option_could_not_have_written() {
 }
 
 #[test]
-fn grading_again_renews_the_export_and_keeps_or_reports_each_mark() {
+fn grading_again_carries_no_mark_over_and_drops_one_only_with_force() {
     let Cases { code, regraded, .. } = cases();
     for Regraded {
-        line,
+        first,
+        mut line,
+        drops,
         writes,
-        reports,
+        mut reports,
     } in regraded
     {
         let folder = folder();
+        if let Some(first) = first {
+            assert_ne!(run(folder.path(), &first).status.code(), Some(2), "{first}");
+        }
+        if let Some(drops) = drops {
+            let refusal = assert_refused(folder.path(), &line, "or add --force");
+            for part in [&*drops, "keep them"] {
+                assert!(stderr(&refusal).contains(part), "{line}: {refusal:?}");
+            }
+            line = forced(&line);
+            reports.push(format!("dropped: {drops}"));
+        }
         let output = run(folder.path(), &line);
         let warnings = stderr(&output);
+        assert_ne!(output.status.code(), Some(2), "{line}\n{warnings}");
         let file = folder.path().join(line.rsplit(' ').next().unwrap());
         let table = fs::read_to_string(file).unwrap().replace(&code, "CODE");
         assert!(
