@@ -2,7 +2,7 @@
 //! one, and a tool is compiled only if there is neither.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::{env, fs};
 
 use crate::process::{Failure, Outcome, cargo, command, output_of, run, target};
@@ -200,7 +200,8 @@ impl Tool {
         ));
         // An interrupted installation may have left the folder, which conda would refuse.
         let _ = fs::remove_dir_all(&folder);
-        run(&mut install).is_ok() && self.is_there()
+        // If this fails, the next line announces that the tool is compiled instead.
+        output_of(&mut install).is_some() && self.is_there()
     }
 
     fn prebuilt_folder(&self) -> PathBuf {
@@ -238,14 +239,25 @@ impl Tool {
             }
             install
         };
-        run(install().arg("--locked")).or_else(|_| {
-            // A crate's lock file may name a package that has been yanked, or that a mirror does not have yet.
-            announce(
-                "once more, with the newest packages that fit instead of the crate's own lock",
-            );
-            run(&mut install())
-        })
+        // A crate's lock file may name a package that has been yanked, or that a mirror does not have yet.
+        run_or_retry(
+            install().arg("--locked"),
+            "trying again with the newest packages that fit, instead of those in the tool's lock file",
+            &mut install(),
+        )
     }
+}
+
+/// Runs `first`. If that fails, prints `notice` and runs `second`. The errors of `first` are shown only if both fail.
+fn run_or_retry(first: &mut Command, notice: &str, second: &mut Command) -> Outcome {
+    let errors = match first.stderr(Stdio::piped()).output() {
+        Ok(output) if output.status.success() => return Ok(()),
+        Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
+        Err(error) => error.to_string(),
+    };
+    announce(notice);
+    run(second)
+        .inspect_err(|_| eprintln!("The first attempt had failed with:\n{}", errors.trim_end()))
 }
 
 /// Returns the command that installs a package into a new folder, or `None` if the user has no conda.
@@ -272,6 +284,33 @@ mod tests {
             TEST_RUNNER.version
         );
         assert!(lock.contains(&wanted), "{wanted}");
+    }
+
+    #[test]
+    fn an_installation_that_succeeds_at_the_second_attempt_prints_no_error() {
+        let terminal = env::temp_dir().join(format!("raftarium-retry-{}", std::process::id()));
+        let attempt = |argument| {
+            let file = fs::File::options()
+                .create(true)
+                .append(true)
+                .open(&terminal);
+            let mut cargo = cargo();
+            cargo
+                .arg(argument)
+                .stdout(Stdio::null())
+                .stderr(file.unwrap());
+            cargo
+        };
+        let install =
+            |first, second| run_or_retry(&mut attempt(first), "again", &mut attempt(second));
+        let printed = || fs::read_to_string(&terminal).unwrap();
+
+        install("--no-such-option", "--version").unwrap();
+        install("--version", "--no-such-option").unwrap();
+        assert_eq!(printed(), "");
+        assert!(install("--no-such-option", "--nor-this-option").is_err());
+        assert!(printed().contains("--nor-this-option"));
+        fs::remove_file(&terminal).unwrap();
     }
 
     #[test]
