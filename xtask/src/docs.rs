@@ -23,8 +23,7 @@ const BESIDE_THE_BOOK: &[&str] = &[
     "tests/README.md",
 ];
 
-/// Builds the manual into `www/dist/docs`. It is not checked, because a public copy of the source lacks
-/// `tests/mit`, which the manual names.
+/// Builds the manual into `www/dist/docs`, without checking it.
 pub(crate) fn book() -> Outcome {
     build::step("building the manual, and the program that draws its figures");
     run(&mut mdbook()?)

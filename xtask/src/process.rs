@@ -15,6 +15,9 @@ use crate::tools;
 /// The page's default language, from `--language`. If this is unset, the site follows the browser.
 pub(crate) static LANGUAGE: OnceLock<String> = OnceLock::new();
 
+/// The folder with a solution to MIT's lab, which the public copy of the source lacks. `.ci/run` requires it.
+pub(crate) const MIT_SOLUTION: &str = "tests/mit";
+
 /// An error message, with a hint on how to fix the error.
 #[derive(Debug)]
 pub(crate) struct Failure {

@@ -6,8 +6,14 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub(super) const RAFT: &str = include_str!("../../mit/raft.go");
-const API: &str = include_str!("../../mit/api.go");
+/// Returns a file of the solution. It is read at run time, because the public copy of the source lacks it.
+pub(crate) fn solution_file(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/mit")
+        .join(name);
+    fs::read_to_string(path)
+        .unwrap_or_else(|error| panic!("this test needs tests/mit/{name}: {error}"))
+}
 
 /// A layout of the lab.
 #[derive(Clone, Copy)]
@@ -26,18 +32,23 @@ pub(super) struct Lab {
 }
 
 impl Lab {
-    /// Writes a lab with these replacements in its solution. The tester's files are stubs that cannot be compiled.
+    /// Writes a lab with these replacements in its solution.
     pub(super) fn new(name: &str, layout: Layout, replacements: &[(&str, &str)]) -> Self {
-        let mut raft = RAFT.to_owned();
+        let mut raft = solution_file("raft.go");
         for (old, new) in replacements {
             assert_eq!(raft.matches(old).count(), 1, "{old}");
             raft = raft.replace(old, new);
         }
+        Self::with_files(name, layout, &raft, &solution_file("api.go"))
+    }
+
+    /// Writes a lab with these texts as its Raft and its interface. The tester's files are stubs that cannot be compiled.
+    pub(super) fn with_files(name: &str, layout: Layout, raft: &str, api: &str) -> Self {
         let calls = "func run() { Make(); rf.Snapshot() }";
         let files = match layout {
             Layout::New => vec![
-                ("raft1/raft.go", raft),
-                ("raftapi/raftapi.go", API.into()),
+                ("raft1/raft.go", raft.into()),
+                ("raftapi/raftapi.go", api.into()),
                 (
                     "go.mod",
                     "module 6.5840\n\ngo 1.19\n\nrequire example.com/checker v1.0.0\n".into(),
@@ -54,10 +65,10 @@ impl Lab {
                 ),
             ],
             Layout::Old => vec![
-                ("raft/raft.go", in_old_layout(&raft)),
+                ("raft/raft.go", in_old_layout(raft)),
                 (
                     "raft/api.go",
-                    API.replace("raftapi", "raft").replace("Raft ", "Peer "),
+                    api.replace("raftapi", "raft").replace("Raft ", "Peer "),
                 ),
                 (
                     "raft/persister.go",

@@ -11,6 +11,8 @@ mod with_go;
 use std::fs;
 use std::process::Output;
 
+#[cfg(unix)]
+pub(crate) use lab::solution_file;
 use lab::{Lab, Layout};
 
 use crate::program::{command, stderr, stdout};
@@ -23,9 +25,22 @@ fn refusal(judged: &Output) -> &str {
     stderr(judged)
 }
 
+/// The public copy of the source lacks `tests/mit`. The compiler lists the files that it has read beside this program.
+#[test]
+fn these_tests_compile_without_the_solution() {
+    let program = std::env::current_exe().expect("this program has a path");
+    let inputs = fs::read_to_string(program.with_extension("d")).expect("the compiler wrote it");
+    let inputs = inputs.replace('\\', "/");
+    assert!(inputs.contains("mit/lab.rs"), "{inputs}");
+    for file in ["mit/raft.go", "mit/api.go"] {
+        assert!(!inputs.contains(file), "{file}");
+    }
+}
+
 #[test]
 fn a_missing_compiler_part_or_solution_gets_one_clear_message() {
-    let lab = Lab::new("incomplete", Layout::Old, &[]);
+    let raft = "package raft\nimport \"../labrpc\"\nfunc Make() {}";
+    let lab = Lab::with_files("incomplete", Layout::Old, raft, "package raftapi");
     let assert_refused_without_go = |options: &[&str], cause: &str| {
         let mut judge = command();
         judge.current_dir(&lab.folder).env("PATH", "");

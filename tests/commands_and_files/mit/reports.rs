@@ -10,7 +10,7 @@ mod with_go {
         use crate::program::{command, stdout};
 
         #[test]
-        #[ignore = "needs Go"]
+        #[ignore = "needs Go and tests/mit"]
         fn a_reply_with_ok_is_understood_and_the_summary_has_the_labs_words() {
             let lab = Lab::new("renamed", Layout::Old, &[]);
             let (path, text) = &lab.solution;

@@ -8,7 +8,8 @@ use std::{env, fs};
 use serde_json::{Value, json};
 
 use crate::process::{
-    Failure, Outcome, cargo, command, files_below, node_tool, output_of, root, target, www,
+    Failure, MIT_SOLUTION, Outcome, cargo, command, files_below, node_tool, output_of, root,
+    target, www,
 };
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, Program, WEBKIT};
 use crate::{build, package, setup, tools};
@@ -21,6 +22,12 @@ pub(super) const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_nod
 const REAL_TIME: &str = "real_time::";
 /// The modules that hold the tests that need a Go with which virtual time works.
 const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
+/// The modules that hold the tests that need the solution to MIT's lab.
+const WITH_MIT_SOLUTION: [&str; 3] = [
+    "mit::with_go::",
+    "mit::reports::",
+    "go_test::with_go::recording::",
+];
 
 /// The version of `pypandoc_binary` that has pandoc 3.9.
 pub(super) const WITH_PANDOC_3: &str = "1.17";
@@ -176,7 +183,24 @@ pub(super) fn virtual_time() -> Commands {
         cargo.arg(module).env(tools::RECENT_GO_VARIABLE, &go);
         cargo
     });
-    Ok(tests.into())
+    Ok(skipping_absent_solution(root(), tests.into()))
+}
+
+/// Makes commands for the tests that need Go skip those that need the solution to MIT's lab, if the checkout lacks it.
+pub(super) fn skipping_absent_solution(checkout: &Path, mut tests: Vec<Command>) -> Vec<Command> {
+    if !checkout.join(MIT_SOLUTION).exists() {
+        println!(
+            "The tests that need {MIT_SOLUTION} are skipped, because this copy lacks that folder."
+        );
+        for cargo in &mut tests {
+            cargo.args(
+                WITH_MIT_SOLUTION
+                    .iter()
+                    .flat_map(|module| ["--skip", module]),
+            );
+        }
+    }
+    tests
 }
 
 /// Returns the command for the tests in real time that need one language.

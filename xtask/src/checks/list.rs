@@ -7,6 +7,7 @@ use super::changed::Input::{
 };
 use super::commands::{self, WITH_PANDOC_3, cargo_with};
 use super::{Check, Tier, wide, wine};
+use crate::process::root;
 use crate::programs::{
     CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, LATEX, LATIN_MODERN, MINGW, NODE, NPM, PDFTOTEXT,
     PGF, PYTHON, RSVG, UNZIP, VENV, WEBKIT, WINE,
@@ -282,7 +283,10 @@ pub(super) const CHECKS: &[Check] = &[
         about: "native tests that need Go",
         inputs: PROGRAM_TESTS,
         needs: &[&GO],
-        commands: || Ok(vec![commands::with_language("with_go::")]),
+        commands: || {
+            let tests = vec![commands::with_language("with_go::")];
+            Ok(commands::skipping_absent_solution(root(), tests))
+        },
         ..USUAL
     },
     Check {
@@ -463,7 +467,10 @@ pub(super) const CHECKS: &[Check] = &[
         inputs: PROGRAM_TESTS,
         needs: &[&GO],
         is_in_real_time: true,
-        commands: || Ok(vec![commands::in_real_time("with_go::")]),
+        commands: || {
+            let tests = vec![commands::in_real_time("with_go::")];
+            Ok(commands::skipping_absent_solution(root(), tests))
+        },
         ..USUAL
     },
     Check {

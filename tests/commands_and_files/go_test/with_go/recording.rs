@@ -8,15 +8,14 @@ use std::process::Stdio;
 use serde_json::{Value, json};
 
 use super::{folder_with, go_test, printed, summary};
+use crate::mit::solution_file;
 
 #[rustfmt::skip]
-const LAB: [(&str, &str); 7] = [
+const TESTER: [(&str, &str); 5] = [
     ("go.mod", "module 6.5840\ngo 1.15\n"),
     ("labgob/labgob.go", "package labgob\nimport \"encoding/gob\"\nvar NewEncoder, NewDecoder = gob.NewEncoder, gob.NewDecoder\n"),
     ("labrpc/labrpc.go", include_str!("../recorded/labrpc.go")),
-    ("raft/raft.go", include_str!("../../../mit/raft.go")),
     ("raft/raft_test.go", include_str!("../recorded/raft_test.go")),
-    ("raftapi/api.go", include_str!("../../../mit/api.go")),
     ("tester1/persister.go", include_str!("../../../../src/cli/judge/mit/go/tester1/persister.go")),
 ];
 const ANY_LOG: (&str, &str) = ("&& isUpToDate", "&& (isUpToDate || true)");
@@ -27,8 +26,11 @@ fn lab_with(name: &str, edits: &[(&str, &str)]) -> PathBuf {
             .iter()
             .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
     };
-    let files = LAB.map(|(name, text)| (name, edit(text)));
-    folder_with(name, &files.each_ref().map(|(name, text)| (*name, &**text)))
+    let mut files = TESTER.map(|(name, text)| (name, edit(text))).to_vec();
+    files.push(("raft/raft.go", edit(&solution_file("raft.go"))));
+    files.push(("raftapi/api.go", edit(&solution_file("api.go"))));
+    let files: Vec<_> = files.iter().map(|(name, text)| (*name, &**text)).collect();
+    folder_with(name, &files)
 }
 
 /// Returns the diagnosis of a test's first failure.
@@ -41,7 +43,7 @@ fn diagnosis(lab: &Path, test: &str) -> Value {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn equal_commands_and_killed_peers_draw_no_accusation() {
     let lab = lab_with("recorded correct", &[]);
     let summary = summary(
@@ -66,7 +68,7 @@ fn equal_commands_and_killed_peers_draw_no_accusation() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_failure_is_shown_with_its_rule_its_rpc_and_its_report() {
     let lab = lab_with("recorded vote", &[ANY_LOG]);
     let text = printed(
@@ -86,7 +88,7 @@ fn a_failure_is_shown_with_its_rule_its_rpc_and_its_report() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn one_message_of_the_tester_has_different_causes() {
     for (old, new, test, cause) in [
         (
@@ -121,7 +123,7 @@ fn one_message_of_the_tester_has_different_causes() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_lock_that_start_keeps_is_named_with_its_line_and_advised_on_once() {
     let edit = (
         "defer rf.mu.Unlock()\n\tif rf.isLeader {",
@@ -130,8 +132,7 @@ fn a_lock_that_start_keeps_is_named_with_its_line_and_advised_on_once() {
     let lab = lab_with("recorded lock", &[edit]);
     let text = printed(go_test(&lab, "--seeds 1").current_dir(&lab), 1);
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let line = LAB[3]
-        .1
+    let line = solution_file("raft.go")
         .lines()
         .position(|line| line.contains(") Start("))
         .unwrap()
@@ -144,7 +145,7 @@ fn a_lock_that_start_keeps_is_named_with_its_line_and_advised_on_once() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn the_older_apply_message_is_recorded_and_a_pass_names_the_judge() {
     let lab = lab_with(
         "recorded older",
@@ -161,7 +162,7 @@ fn the_older_apply_message_is_recorded_and_a_pass_names_the_judge() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_run_that_cannot_be_recorded_keeps_its_verdict_and_says_so() {
     // The second build has a longer program, so its run differs.
     let sized =
@@ -193,7 +194,7 @@ fn a_run_that_cannot_be_recorded_keeps_its_verdict_and_says_so() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_second_cluster_is_not_taken_for_a_restart() {
     let twice = "exercise(&config{T: t}); exercise(&config{T: t}); t.Fail()";
     let lab = lab_with(
@@ -210,7 +211,7 @@ fn a_second_cluster_is_not_taken_for_a_restart() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_no_op_through_start_is_noted_but_breaks_no_rule() {
     // Index 1 has the tester's command, which must not be noted.
     let edit = (
@@ -264,7 +265,7 @@ fn a_long_history_is_cut_down_to_its_contradiction() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn an_undelivered_snapshot_is_not_blamed_on_the_restart_before_it() {
     let edits = [
         ("SnapshotValid: true,", ""),
@@ -279,7 +280,7 @@ fn an_undelivered_snapshot_is_not_blamed_on_the_restart_before_it() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_snapshot_without_bytes_is_called_empty() {
     let edits = [
         ("Snapshot: rf.snapshot, ", ""),
@@ -291,7 +292,7 @@ fn a_snapshot_without_bytes_is_called_empty() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn a_lost_call_that_overtakes_an_equal_one_hides_no_reply() {
     const REPLICATES: &str =
         "go rf.replicate(peer, \"Raft.AppendEntries\", &args, rf.Term, rf.last())";
@@ -323,7 +324,7 @@ fn a_lost_call_that_overtakes_an_equal_one_hides_no_reply() {
 }
 
 #[test]
-#[ignore = "needs Go 1.22 or later"]
+#[ignore = "needs Go 1.22 or later, and tests/mit"]
 fn an_interruption_names_the_command_that_explains_a_failure() {
     let edits = [
         ("exercise(&config{T: t})", "t.Fail()"),

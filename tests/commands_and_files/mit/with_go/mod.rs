@@ -22,7 +22,7 @@ fn judge(lab: &Lab, options: &[&str]) -> Output {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_lab_that_cannot_be_built_gets_one_clear_message() {
     let typo = ("rf.commit = rf.First", "rf.commit = frist");
     let lab = Lab::new("typo", Layout::Old, &[typo]);
@@ -50,7 +50,7 @@ mod real_time {
     }
 
     #[test]
-    #[ignore = "needs Go and real time"]
+    #[ignore = "needs Go, tests/mit and real time"]
     fn a_correct_solution_passes_in_real_time() {
         let ladder = ladder(
             &Lab::new("real-time", Layout::New, &[]),
@@ -62,7 +62,7 @@ mod real_time {
 
     /// The reason is the version of Go, or else the solution's process.
     #[test]
-    #[ignore = "needs Go and real time"]
+    #[ignore = "needs Go, tests/mit and real time"]
     fn without_virtual_time_the_judge_says_why_and_still_finds_a_bug() {
         let bug = ("applyCh, rf.First)", "applyCh, rf.First+1)");
         let lab = Lab::new("fallback", Layout::Old, &[IMPORTS_OS, STARTS_PROCESS, bug]);

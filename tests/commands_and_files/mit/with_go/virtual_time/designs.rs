@@ -14,7 +14,7 @@ const FROM_ZERO: &[(&str, &str)] = &[
 ];
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_log_that_counts_from_zero_reaches_every_test_and_fails_the_one_for_its_bug() {
     let bug = (
         "make([]int, len(rf.peers))",
@@ -33,7 +33,7 @@ fn a_log_that_counts_from_zero_reaches_every_test_and_fails_the_one_for_its_bug(
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn the_older_apply_msg_is_read() {
     let edits = [("CommandValid: true, ", ""), ("CommandIndex:", "Index:")];
     let lab = Lab::new("older-message", Layout::Old, &edits);

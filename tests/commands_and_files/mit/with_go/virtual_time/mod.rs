@@ -53,7 +53,7 @@ fn warnings(result: &Json) -> Vec<&Json> {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_correct_solution_reaches_and_passes_every_test_and_its_folder_is_unchanged() {
     let lab = Lab::new("correct", Layout::Old, &[]);
     let before = lab.files();
@@ -75,7 +75,7 @@ fn a_correct_solution_reaches_and_passes_every_test_and_its_folder_is_unchanged(
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_part_has_fifty_runs_and_its_pass_ends_with_the_command_for_more() {
     let judged = judge(&Lab::new("fifty", Layout::New, &[]), "--stage 3A");
     for words in [
@@ -88,7 +88,7 @@ fn a_part_has_fifty_runs_and_its_pass_ends_with_the_command_for_more() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_timer_that_refusals_reset_and_slow_backing_up_pass_with_warnings() {
     let habits = [
         (
@@ -111,7 +111,7 @@ fn a_timer_that_refusals_reset_and_slow_backing_up_pass_with_warnings() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_run_repeats_exactly_even_with_prints() {
     let (quiet, options) = (Lab::new("quiet", Layout::New, &[]), "--stage 3D --seed 3");
     let twice = result(&quiet, &format!("{options} --twice"));
@@ -134,7 +134,7 @@ fn a_run_repeats_exactly_even_with_prints() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_shrunk_failure_always_fails_again() {
     let bug = (
         "Decode(&rf.Saved) != nil",
@@ -153,7 +153,7 @@ fn a_shrunk_failure_always_fails_again() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_busy_loop_a_shared_generator_and_a_test_for_nil_pass() {
     let edits = [
         (
@@ -179,7 +179,7 @@ fn a_busy_loop_a_shared_generator_and_a_test_for_nil_pass() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_limit_of_virtual_time_is_undecided_with_its_line() {
     let old = "rf.isLeader, rf.next, rf.match = true";
     for (name, code, words) in [
@@ -205,7 +205,7 @@ fn a_limit_of_virtual_time_is_undecided_with_its_line() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn an_option_that_needs_virtual_time_is_refused_without_it() {
     let lab = Lab::new("process", Layout::New, &[IMPORTS_OS, STARTS_PROCESS]);
     let judged = judge(&lab, "--seed 1 --twice");
@@ -231,7 +231,7 @@ fn assert_fails(lab: &Lab, stage: &str, title: &str, advice: &str) {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_no_op_of_zero_and_a_snapshot_with_a_header_pass_in_2021() {
     let edits = [
         (
@@ -266,7 +266,7 @@ fn a_no_op_of_zero_and_a_snapshot_with_a_header_pass_in_2021() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_commit_without_a_majority_fails() {
     let bug = (
         "rf.broadcast()\n\t}\n\treturn",
@@ -277,7 +277,7 @@ fn a_commit_without_a_majority_fails() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_skipped_entry_fails() {
     let bug = ("applyCh, rf.First)", "applyCh, rf.First+1)");
     let lab = Lab::new("applied-out-of-order", Layout::Old, &[bug]);
@@ -285,7 +285,7 @@ fn a_skipped_entry_fails() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_state_that_is_never_restored_fails() {
     let bug = (
         "Decode(&rf.Saved) != nil",
@@ -296,7 +296,7 @@ fn a_state_that_is_never_restored_fails() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_panic_fails_with_its_line() {
     let bug = (
         "rf.termAt(index), snapshot",
@@ -307,7 +307,7 @@ fn a_panic_fails_with_its_line() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_deadlock_fails_with_its_line() {
     let bug = (
         "if index > rf.First {",
@@ -318,7 +318,7 @@ fn a_deadlock_fails_with_its_line() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_follower_that_learns_of_a_commit_only_with_the_next_entry_catches_up() {
     let lazy = (
         "if end := previous + len(args.Entries); end <",

@@ -173,31 +173,31 @@ fn assert_found(part: Stage, bugs: &[Bug]) {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn each_test_of_part_a_finds_its_bug() {
     assert_found(Stage::Elections, PART_A);
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn each_test_of_part_b_finds_its_bug() {
     assert_found(Stage::Repair, PART_B);
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn each_test_of_part_c_finds_its_bug() {
     assert_found(Stage::Disk, PART_C);
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn each_test_of_part_d_finds_its_bug() {
     assert_found(Stage::Snapshots, PART_D);
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_test_whose_rpcs_cannot_be_read_is_not_reached_and_names_the_cure() {
     let may_be_pre_vote: &[Edit] = &[
         ("LastLogTerm int }", "LastLogTerm, Phase int }"),
@@ -267,7 +267,7 @@ fn a_test_whose_rpcs_cannot_be_read_is_not_reached_and_names_the_cure() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn the_report_of_a_real_run_has_the_guilty_rpc() {
     let bugs = [PART_A, PART_B, PART_D].concat();
     for (test, label, words) in [
@@ -303,7 +303,7 @@ fn the_report_of_a_real_run_has_the_guilty_rpc() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn shrink_says_that_it_leaves_a_named_test_as_it_is() {
     let judged = super::judge(
         &Lab::new("unshrunk", Layout::New, &[VOTES_TWICE]),
@@ -316,7 +316,7 @@ fn shrink_says_that_it_leaves_a_named_test_as_it_is() {
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_leader_that_sends_a_snapshot_only_after_a_rejection_does_not_reach_the_late_snapshot() {
     let optimistic = (
         "rf.Term, rf.last())",
@@ -330,7 +330,7 @@ fn a_leader_that_sends_a_snapshot_only_after_a_rejection_does_not_reach_the_late
 }
 
 #[test]
-#[ignore = "needs Go"]
+#[ignore = "needs Go and tests/mit"]
 fn a_leader_that_is_rejected_at_its_snapshot_is_advised_to_send_it() {
     let bug = (
         "range rf.next {",
