@@ -68,7 +68,7 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
   await expect(cluster.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
   await expectCalm("playing");
   await goTo(cluster, 2_000_000);
-  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeVisible();
+  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
   await expectCalm("paused, with a partition");
   await call(cluster, (element) => element.inspect({ kind: "replica", id: 3 }));
   await expect(cluster.locator("raft-why")).toBeVisible();
@@ -77,7 +77,7 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
   await expectCalm("with a branch");
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
   await showTab(cluster, "Settings");
-  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeVisible();
+  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
   await expectCalm("with a branch, a partition and a tool");
   // The stage has the room that the controls left.
   expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);

@@ -69,7 +69,12 @@ test("neither a menu nor the buttons that partition and heal cover a replica", a
 }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
-  await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
+  await call(cluster, (element) => {
+    // An embedded cluster heals on the stage at every size.
+    element.controller.fillsWindow = false;
+    element.requestUpdate();
+    element.apply({ isolate: { replica: 1 } });
+  });
   for (const [width, height] of [
     [360, 740],
     [800, 580],
