@@ -39,7 +39,7 @@ fn these_tests_compile_without_the_solution() {
 
 #[test]
 fn a_missing_compiler_part_or_solution_gets_one_clear_message() {
-    let raft = "package raft\nimport \"../labrpc\"\nfunc Make() {}";
+    let raft = "package raft\nimport \"../labrpc\"\nfunc Make(applyCh chan ApplyMsg) {}";
     let lab = Lab::with_files("incomplete", Layout::Old, raft, "package raftapi");
     let assert_refused_without_go = |options: &[&str], cause: &str| {
         let mut judge = command();
