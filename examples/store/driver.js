@@ -2,6 +2,7 @@
 // Begin with `flush`, which is the loop that every driver needs.
 
 import { describe, Node, ready } from "raftarium/node";
+import { pageLeft } from "./lock.js";
 
 /** @import { NodeMessageView, NodeOperation, NodeReply, NodeRequest } from "raftarium/node" */
 /** @typedef {Omit<NodeReply, "request">} Reply */
@@ -30,21 +31,27 @@ const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(
 
 // The nodes: after each input, write first, and only then send and reply.
 
-/** Starts the clock and the nodes. The caller must hold the lock of `lockDisks`. */
+/** Starts the clock and the nodes. The caller must hold the lock of `lock.js`. */
 export async function startCluster() {
   await ready();
   database = await openDatabase();
+  pageLeft.addEventListener("abort", stopCluster);
   // After a reload the client has forgotten its sequence number, so it takes a new session.
   session = Number(await transact("sessions", (sessions) => sessions.add(null)));
   setInterval(tick, TICK_MS);
   await Promise.all(IDS.map(start));
 }
 
+function stopCluster() {
+  for (const id of IDS) crash(id);
+  database.close(); // An open connection would keep another page from erasing the disks.
+}
+
 /** Starts a node from the records on its disk. @param {number} id */
 export async function start(id) {
   try {
     const records = await transact(`${id}`, (disk) => disk.getAll());
-    if (!nodes.has(id)) nodes.set(id, new Node({ ...OPTIONS, id }, records));
+    if (!nodes.has(id) && !pageLeft.aborted) nodes.set(id, new Node({ ...OPTIONS, id }, records));
   } catch (error) {
     reportError(new Error(`R${id} cannot start from its disk. ${error}`));
   }
@@ -140,21 +147,9 @@ async function ask(id, request) {
 /** @type {IDBDatabase} */
 let database;
 
-/** Waits until no other tab uses the disks. Two running nodes on one disk would destroy it. */
-export function lockDisks() {
-  return new Promise((resolve, reject) => {
-    const hold = (/** @type {unknown} */ lock) => {
-      resolve(lock);
-      return new Promise(() => {}); // Keeps the lock until the tab closes.
-    };
-    navigator.locks.request("example-store", hold).catch(reject);
-  });
-}
-
 /** Stops the nodes and erases all disks at once. A node must never lose its disk alone. */
 export function eraseDisks() {
-  for (const id of IDS) crash(id);
-  database.close();
+  stopCluster();
   return resultOf(indexedDB.deleteDatabase(DATABASE));
 }
 

@@ -2,6 +2,7 @@
 
 import { draw } from "./drawing.js";
 import * as driver from "./driver.js";
+import { lockDisks } from "./lock.js";
 
 const { IDS, nodes, cutOff } = driver;
 const LAST_KEY = "raftarium-example-key"; // It is in sessionStorage, to outlast a reload.
@@ -59,7 +60,7 @@ function showFrame() {
 if (navigator.locks) {
   const notice = "Another tab is using these nodes' disks. Close that tab to go on here.";
   const timer = setTimeout(show, 500, "output", notice);
-  await driver.lockDisks().finally(() => clearTimeout(timer));
+  await lockDisks().finally(() => clearTimeout(timer));
 } else {
   show("#error", "Without HTTPS, this page cannot lock its disks. Open it in only one tab.");
 }

@@ -67,6 +67,7 @@ function serveExample({ url = "" }, response, next) {
       );
     case "/examples/store/drawing.js":
     case "/examples/store/driver.js":
+    case "/examples/store/lock.js":
     case "/examples/store/store.js":
       return send("text/javascript", read(basename(path)));
     default:

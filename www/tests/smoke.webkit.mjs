@@ -6,6 +6,7 @@ import { env } from "node:process";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { preview } from "vite";
+import { guidePage } from "./store-guide.mjs";
 import { launchWebKit } from "./webkit.mjs";
 
 /** @type {import("vite").PreviewServer} */
@@ -20,10 +21,18 @@ before(async () => {
     base: "/some/sub/path/",
     logLevel: "warn",
     preview: { host: "127.0.0.1", port: 0 },
+    plugins: [{ name: "guide", configurePreviewServer: serveGuide }],
   });
   browser = await launchWebKit(env.RAFTARIUM_WEBKIT);
   await browser.goto(`${server.resolvedUrls?.local[0]}#laboratory`);
 });
+
+/** Serves the code of the library's guide as the page `guide`. @param {import("vite").PreviewServer} server */
+function serveGuide({ middlewares, config }) {
+  middlewares.use(`${config.base}guide`, (_request, response) => {
+    response.writeHead(200, { "content-type": "text/html; charset=utf-8" }).end(guidePage());
+  });
+}
 
 after(async () => {
   await browser?.close();
@@ -39,13 +48,15 @@ const within = (/** @type {string[]} */ ...path) =>
   path.reduce((at, part) => `${at}?.shadowRoot?.querySelector(${JSON.stringify(part)})`, CLUSTER);
 
 /**
- * Waits until an expression has a value, and gives it.
+ * Waits until an expression has a value, and gives it. With `mayReload`, a failure only counts as no value.
  *
  * @param {string} expression
  */
-async function until(expression) {
+async function until(expression, { mayReload = false } = {}) {
   for (let tries = 0; tries < 1_200; tries += 1) {
-    const found = await browser.evaluate(expression);
+    const found = await browser.evaluate(expression).catch((error) => {
+      if (!mayReload) throw error;
+    });
     if (found) return found;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
@@ -111,3 +122,53 @@ test("the list of lessons warns that this browser may delete the progress", asyn
   await browser.evaluate("location.assign('#learn.lessons')");
   assert.match(await until(`${within("raft-lessons", ".keeping")}?.textContent`), /may delete/);
 });
+
+/**
+ * Two pages with a store. `ask` returns an expression that puts or gets a key, whose value is its name, and gives the
+ * answer in words. The expression has no value until the store takes requests.
+ *
+ * @type {{ name: string, path: string, ask: (type: "put" | "get", key: string) => string }[]}
+ */
+const STORES = [
+  {
+    name: "the example",
+    path: "examples/store/",
+    ask: (type, key) => `new Promise((resolve) => {
+      const $ = (selector) => document.querySelector(selector);
+      const isFree = () => $("#put")?.ariaDisabled === "false";
+      if (!isFree()) return resolve();
+      $("[name=key]").value = $("[name=value]").value = "${key}";
+      $("#${type}").click();
+      setInterval(() => isFree() && resolve($("output").value), 100);
+    })`,
+  },
+  {
+    name: "the guide's code",
+    path: "guide",
+    ask: (type, key) => {
+      const put = type === "put" ? `value: "${key}", client: 1, sequence: nextSequence()` : "";
+      return `window.ask && "${key} = " + ask({ type: "${type}", key: "${key}", ${put} }).value`;
+    },
+  },
+];
+
+for (const { name, path, ask } of STORES) {
+  // WebKit keeps the first visit's page for Back, although the second visit changes the disks.
+  test(`${name} loses no put when Back returns to an earlier visit`, async () => {
+    const go = (/** @type {string} */ call) => browser.evaluate(`void setTimeout(() => ${call})`);
+    /** @type {(query: string, type: "put" | "get", key: string) => Promise<string>} */
+    const askAt = (query, type, key) =>
+      until(`location.search === "${query}" && ${ask(type, key)}`, { mayReload: true });
+    await browser.goto(`${server.resolvedUrls?.local[0]}${path}?first`);
+    await askAt("?first", "put", "a");
+    await go("location.assign('?second')");
+    await askAt("?second", "put", "b");
+    await go("history.back()");
+    assert.match(await askAt("?first", "get", "b"), /b = b/);
+    await askAt("?first", "put", "c");
+    await go("location.assign('?third')");
+    for (const key of "abc") {
+      assert.match(await askAt("?third", "get", key), new RegExp(`${key} = ${key}`));
+    }
+  });
+}

@@ -1,10 +1,10 @@
 /** `examples/store`, and the guide's code for a page. `tests/embeds` runs the example in the npm package. */
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createServer } from "vite";
 import { examplePage } from "../../packaging/example.mjs";
 import { expect, test } from "../cluster.js";
+import { guidePage } from "../store-guide.mjs";
 
 const CHECKOUT = new URL("../../../", import.meta.url);
 
@@ -149,20 +149,7 @@ test("the example says why it does not start", async ({ context, page: second })
 });
 
 test("the guide's store keeps the puts of two tabs", async ({ context, page: second }) => {
-  const blocks = readFileSync(new URL("docs/src/library.md", CHECKOUT), "utf8").split(/```\w*/);
-  const blockWith = (words: string) => blocks.find((block) => block.includes(words)) ?? "";
-  const program = blockWith("function ask")
-    .replace("raftarium/node", "./raftarium-node.js")
-    .replace(
-      /const nodes.*\nconst disks.*/,
-      blockWith("const timeouts") + blockWith("localStorage"),
-    )
-    .replace(/.*confirmWrite/, "save(id);$&")
-    .replaceAll(/sequence: \d/g, "sequence: nextSequence()")
-    .replaceAll("console.log", "printed.push");
-  expect(program).toContain("...timeouts");
-  const body = `<link rel="icon" href="data:,"><script type="module">
-    window.printed = []; ${program} Object.assign(window, { ask, nextSequence, disks });</script>`;
+  const body = guidePage();
   await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
   const ask = async (tab: Page, request: string) => {
     await tab.waitForFunction("window.ask");
