@@ -48,6 +48,7 @@ const SITE: &[&str] = &[
     "../#teachers.exam",
     "../#teachers.ready",
     "../?scenario=first-election",
+    "../THIRD-PARTY-LICENCES.txt",
     "../examples/store/",
     "../raftarium-light.zip",
     "../raftarium-node.js",
