@@ -77,7 +77,7 @@ export function planLessonRing(
       : corners.slice(0, clientCount > corners.length ? 1 : clientCount),
     labelSize: labelSizeFor(r),
     field: both?.field ?? size,
-    logs: both && planLogRows(both.table, count, ROW.most, "name"),
+    logs: both && planLogRows(both.table, count, ROW.most),
   };
   return both && r < STORE_RADIUS_MIN
     ? withStoreColumn(layout)

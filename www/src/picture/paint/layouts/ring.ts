@@ -8,12 +8,12 @@ import { seatCrowd } from "./crowd.js";
 import type { Needs } from "./needs.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
 import { planLogsAndList } from "./store-list.js";
-import { planTables, tablesHeight, withStoreColumn } from "./tables.js";
+import { FULL_HEIGHT, planTables, tablesHeight, withStoreColumn } from "./tables.js";
 
-/** The logs are beside the ring from this width on, unless the stage is about as high as wide. */
+/** The logs are beside the ring from this width on, unless the stage is about as high as wide, and has room for full rows below. */
 const BESIDE = { width: 600, aspect: 1.1 };
 /** Beside the logs, the ring's width is this multiple of its height, within these shares of the stage. */
-const RING = { leastShare: 0.45, share: 0.57, aspect: 1.04 };
+const RING = { leastShare: 0.5, share: 0.57, aspect: 1.04 };
 /**
  * A ring of a few replicas that is lower than `height` becomes a flat ellipse, up to `width` wide. Its discs grow
  * towards those of a ring with this `side`, which hold a role and a term.
@@ -27,21 +27,21 @@ const LOW = {
   side: 240,
   growth: 1.23,
 };
-const RING_HEIGHTS = { least: 200, crowded: 250, good: 400, most: 500 };
+const RING_HEIGHTS = { least: 200, crowded: 250, phone: 323, good: 400, most: 500 };
 /** A regular pentagon with its discs is about this much less high than wide. */
 const RING_FLATNESS = 0.94;
 const STAMP_INSIDE_FROM = 370;
 const RING_MARGIN = 4;
 const TABLE = { gap: 12, margin: 16 };
 /** A disc's radius, as a share of the ring's shorter side, for 0 to 9 replicas. */
-const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.117, 0.105, 0.097, 0.085, 0.077];
+const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.123, 0.105, 0.097, 0.085, 0.077];
 /** On a small stage, discs grow by up to a ninth to reach a radius at which two values are legible. */
 const RADIUS = { good: 41, growth: 1.11, most: 70 };
 /** The most replicas whose discs can hold their stores on a phone. */
 const STORES_IN_DISCS_MAX = 5;
 /** Below the ring, tables of this height let the list show a key that differs, even if each text wraps. */
 const WITH_LIST_HEIGHT = 153;
-const OBLONG_MAX = 1.3;
+const OBLONG_MAX = 1.4;
 
 export function planRing(
   size: Size,
@@ -131,7 +131,9 @@ function split(
   if (!wanted.logs && !wanted.stores) {
     return ringIn(width, height);
   }
-  if (width >= BESIDE.width && width > BESIDE.aspect * height) {
+  const below = roomBelow(height, count, wanted);
+  const full = hasList && wanted.logs ? FULL_HEIGHT : tablesHeight(count, wanted, "full");
+  if (width >= BESIDE.width && (width > BESIDE.aspect * height || below < full)) {
     const good = isLow({ w: RING.share * width, h: height }, count)
       ? LOW.width
       : RING.aspect * height;
@@ -142,25 +144,23 @@ function split(
       table: { x, y: MARGIN / 2, w: width - x - TABLE.margin, h: height - MARGIN },
     };
   }
-  // The rows give way first, while that keeps the stores in the discs. Other rows must hold the stores.
-  const ring =
-    count <= STORES_IN_DISCS_MAX
-      ? Math.min(RING_HEIGHTS.good, RING_FLATNESS * width)
-      : RING_HEIGHTS.crowded;
-  const spare =
-    count <= STORES_IN_DISCS_MAX
-      ? height - ring
-      : Math.min(height - ring, tablesHeight(count, wanted, "good"));
   const forList = hasList ? Math.min(WITH_LIST_HEIGHT, height - RING_HEIGHTS.least) : 0;
-  const h = Math.round(
-    clamp(
-      Math.max(forList, tablesHeight(count, wanted, "least")),
-      spare,
-      tablesHeight(count, wanted, "roomy"),
-    ),
-  );
+  const least = Math.max(forList, tablesHeight(count, wanted, "least"));
+  const h = Math.round(clamp(least, below, full));
   const table = { x: MARGIN, y: height - h, w: width - 2 * MARGIN, h };
   return { ...ringIn(width, height - h), table };
+}
+
+/** Returns the height that the ring leaves to the tables. It ignores the width, so a wider stage has no lower rows. */
+function roomBelow(height: number, count: number, wanted: StageParts): number {
+  // The rows give way first, while that keeps the stores in the discs. Other rows must hold the stores.
+  return count <= STORES_IN_DISCS_MAX
+    ? height - RING_HEIGHTS.phone
+    : clamp(
+        height - RING_HEIGHTS.good,
+        tablesHeight(count, wanted, "good"),
+        height - RING_HEIGHTS.crowded,
+      );
 }
 
 /** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */

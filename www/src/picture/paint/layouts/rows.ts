@@ -114,7 +114,11 @@ export function planRows(
   const gutter = hasMenus ? MENUS.width : Math.min(GUTTER_MAX, share * width);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
   const y = Math.round(top + Math.max(lead, (room - count * rowHeight) / 2));
-  const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
+  // A stage beyond its full size is scaled up, so cells that grew further would shrink again in a wider window.
+  const fullRow = Math.floor((Math.min(height, style.fullSize.height) - SURROUNDINGS) / count);
+  const cellHeight = Math.round(
+    Math.min(measures.cellMax, shares.cell * Math.min(rowHeight, fullRow)),
+  );
   const hasRoles = roomFor.includes("roles") && width >= ROLE.from;
   const area = { x, y, w: width - x - margin - measures.end, h: HEADER + count * rowHeight };
   const footerX = width < ROLE.from ? 2 * margin : x;

@@ -1,7 +1,7 @@
 /** Finds room for the list of keys. The stage keeps its size, and the logs give way before the ring. */
 import { clamp, FOOTER, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
 import type { StageParts } from "../look.js";
-import { planTables, tablesHeight } from "./tables.js";
+import { FULL_HEIGHT, planTables, tablesHeight } from "./tables.js";
 
 /** These heights hold the heading and three, five, ten and fourteen lines. */
 const LIST_HEIGHT = { least: 78, fair: 112, good: 232, most: 312 };
@@ -18,23 +18,32 @@ export function planLogsAndList(
   parts: StageParts,
 ): Pick<Layout, "logs" | "storeList"> | undefined {
   const wanted = { ...parts, stores: false };
-  const spareAfter = (rows: "least" | "good" | "roomy") =>
-    area.h - GAP - tablesHeight(count, wanted, rows);
-  const spare = spareAfter("least");
+  const spare = area.h - GAP - tablesHeight(count, wanted, "least");
   if (parts.logs && spare < LIST_HEIGHT.fair && area.w >= BESIDE_LOGS.from && count <= LINKED_MAX) {
     return sideBySide(area, count, wanted);
   }
   if (spare < LIST_HEIGHT.least) {
     return undefined;
   }
+  // Any height beyond the full one goes to the list, and then stays free.
+  const usual = Math.min(Math.round(area.h), FULL_HEIGHT);
+  const above = parts.logs ? usual - GAP - listHeight(usual, count, wanted) : 0;
+  const h = Math.floor(Math.min(LIST_HEIGHT.most, area.h - GAP - above));
+  const y = Math.round(area.y + (area.h - above - GAP - h) / 2);
+  return {
+    logs: planTables({ ...area, y, h: above }, count, wanted).logs,
+    storeList: { ...area, y: Math.round(y + above), h },
+  };
+}
+
+/** Returns the list's share of a height that it divides with the logs. */
+function listHeight(height: number, count: number, wanted: StageParts): number {
+  const spareAfter = (rows: "least" | "good" | "roomy") =>
+    height - GAP - tablesHeight(count, wanted, rows);
+  const spare = spareAfter("least");
   const wantedHeight = clamp(LIST_HEIGHT.good, spareAfter("roomy"), LIST_HEIGHT.most);
   const room = Math.max(spareAfter("good"), (spare + LIST_HEIGHT.fair) / 2);
-  const h = Math.floor(Math.min(wantedHeight, room, spare));
-  const above = area.h - GAP - h;
-  return {
-    logs: planTables({ ...area, h: above }, count, wanted).logs,
-    storeList: { ...area, y: Math.round(area.y + (parts.logs ? above : above / 2)), h },
-  };
+  return Math.floor(Math.min(wantedHeight, room, spare));
 }
 
 /** Folds the logs to make room beside them. Their legend or map keeps the full width. */

@@ -7,17 +7,25 @@ import {
   type Layout,
   LINKED_MAX,
   type LogsPlan,
+  MARGIN,
   type Rect,
   type StoresPlan,
 } from "../layout.js";
 import type { StageParts } from "../look.js";
+import { DEFAULT_STYLE } from "../style.js";
 
-const ROW = { least: 21, good: 27, roomy: 46, most: 78 };
-/** From this height on, a row has its name and role on a line above its cells. */
-const CAPTION = { from: 54, height: 23 };
-const TITLE = 24;
+/**
+ * The tables' height on a stage of full size. A larger stage is scaled up, so cells that grew with any
+ * further height would shrink again in a wider window.
+ */
+export const FULL_HEIGHT = DEFAULT_STYLE.fullSize.height - MARGIN;
+const CELL_MAX = 42;
+/** The height of the line with a row's name and role. It takes only room that the cells cannot use. */
+const CAPTION = 21;
+const TITLE = 20;
 /** The room between two rows of cells. The larger one holds the marks of an inspected replica. */
-const ROW_GAP = { small: 4, large: 8, from: 36 };
+const ROW_GAP = { small: 4, captioned: 5, large: 8, from: 32 };
+const ROW = { least: 21, good: 27, roomy: 46, full: CELL_MAX + ROW_GAP.large, most: 78 };
 const LABEL = { narrow: 42, wide: 56, from: 480, shared: 104 };
 /** A large cluster's rows show its leader, the replicas that keep up, and some that do not. */
 const SHARED = { least: 4, most: 8, rowMax: 36 };
@@ -29,7 +37,7 @@ const STORE_HEIGHT = 26;
 export function tablesHeight(
   count: number,
   wanted: StageParts,
-  rows: "least" | "good" | "roomy",
+  rows: "least" | "good" | "roomy" | "full",
 ): number {
   const isCrowd = count > LINKED_MAX;
   const logRows = isCrowd ? SHARED[rows === "least" ? "least" : "most"] : count;
@@ -65,25 +73,18 @@ export function planTables(
 }
 
 /** Lays out the indices and the rows in the middle of a rectangle. */
-export function planLogRows(
-  rect: Rect,
-  rows: number,
-  rowMax: number,
-  label: "above" | "name",
-): LogsPlan {
+export function planLogRows(rect: Rect, rows: number, rowMax: number): LogsPlan {
   const rowHeight = Math.min(rowMax, Math.floor((rect.h - HEADER) / rows));
   const h = HEADER + rows * rowHeight;
-  const gap = rowHeight >= ROW_GAP.from ? ROW_GAP.large : ROW_GAP.small;
-  const caption = label === "above" ? CAPTION.height : 0;
   return {
     area: { ...rect, y: Math.round(rect.y + (rect.h - h) / 2), h },
     rows,
     shared: false,
     rowHeight,
-    cellTop: caption + 1,
-    cellHeight: rowHeight - caption - gap,
-    label,
-    labelWidth: label === "above" ? 0 : rect.w >= LABEL.from ? LABEL.wide : LABEL.narrow,
+    cellTop: ROW_GAP.small / 2,
+    cellHeight: cellIn(rowHeight),
+    label: "name",
+    labelWidth: rect.w >= LABEL.from ? LABEL.wide : LABEL.narrow,
     storeWidth: 0,
   };
 }
@@ -113,22 +114,37 @@ function planLogs(rect: Rect, count: number): LogsPlan {
   const body = { ...rect, h: rect.h - FOOTER };
   if (count > LINKED_MAX) {
     const rows = clamp(SHARED.least, Math.floor((body.h - HEADER) / ROW.good), SHARED.most);
+    // Rows grow only once all are there, so that a further row does not shrink the others.
+    const rowMax = rows < SHARED.most ? ROW.good : SHARED.rowMax;
     return withFooter({
-      ...planLogRows(body, rows, SHARED.rowMax, "name"),
+      ...planLogRows(body, rows, rowMax),
       shared: true,
       labelWidth: LABEL.shared,
     });
   }
-  if (body.h < TITLE + HEADER + count * CAPTION.from) {
-    return withFooter(planLogRows(body, count, CAPTION.from, "name"));
+  const rowMax = Math.min(ROW.full, Math.floor((FULL_HEIGHT - HEADER - FOOTER) / count));
+  const cellHeight = cellIn(rowMax);
+  const spare = body.h - HEADER - count * (CAPTION + cellHeight + ROW_GAP.captioned);
+  if (spare < 0) {
+    return withFooter(planLogRows(body, count, rowMax));
   }
-  const logs = planLogRows(
-    { ...body, y: body.y + TITLE, h: body.h - TITLE },
-    count,
-    ROW.most,
-    "above",
-  );
-  return withFooter({ ...logs, title: { ...logs.area, y: logs.area.y - TITLE, h: TITLE } });
+  const title = spare >= TITLE ? TITLE : 0;
+  const logs = planLogRows({ ...body, y: body.y + title, h: body.h - title }, count, ROW.most);
+  const air = logs.rowHeight - CAPTION - cellHeight - ROW_GAP.captioned;
+  return withFooter({
+    ...logs,
+    cellTop: CAPTION + 1 + Math.floor(air / 2),
+    cellHeight,
+    label: "above",
+    labelWidth: 0,
+    title: title > 0 ? { ...logs.area, y: logs.area.y - title, h: title } : undefined,
+  });
+}
+
+/** Returns the height of the cells in a row without a caption. It never falls as the row grows. */
+function cellIn(rowHeight: number): number {
+  const { small, large, from } = ROW_GAP;
+  return Math.max(rowHeight - large, Math.min(rowHeight, from) - small);
 }
 
 function withFooter(logs: LogsPlan): LogsPlan {

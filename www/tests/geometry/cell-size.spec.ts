@@ -1,0 +1,51 @@
+/**
+ * A larger stage never has lower log cells, whose height decides the size of their letters. The list of keys
+ * takes its room from the logs, so stages are compared only if the list has the same place in them.
+ */
+import { expect, test } from "@playwright/test";
+import type { Size } from "../../src/picture/paint/layout.js";
+import { heightFor, planStage } from "../../src/picture/paint/layouts/plan.js";
+import type { StageParts } from "../../src/picture/paint/look.js";
+import { zoomFor } from "../../src/picture/paint/stage.js";
+import { ARRANGEMENTS } from "./pictures.js";
+
+const steps = (from: number, to: number, step: number) =>
+  Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, at) => from + at * step);
+const WIDTHS = [...steps(304, 1000, 29), ...steps(1060, 2560, 150)];
+const HEIGHTS = [...steps(200, 800, 7), ...steps(850, 1400, 50)];
+
+for (const [name, hasStoreList] of [
+  ["ring", false],
+  ["ring", true],
+  ["rows", false],
+] as const) {
+  test(`${name}${hasStoreList ? " and keys" : ""}: no larger stage has lower cells`, () => {
+    const faults = [3, 5, 7, 9].flatMap((count) => {
+      const grid = WIDTHS.map((width) =>
+        HEIGHTS.map((height) => cellIn({ width, height }, count, ARRANGEMENTS[name], hasStoreList)),
+      );
+      return grid.flatMap((column, x) =>
+        column.flatMap((cell, y) =>
+          [grid[x - 1]?.[y], column[y - 1]].flatMap((smaller) =>
+            cell && smaller?.list === cell.list && cell.height < smaller.height - 0.01
+              ? `${count} on ${WIDTHS[x]} × ${HEIGHTS[y]}: ${cell.height} after ${smaller.height}`
+              : [],
+          ),
+        ),
+      );
+    });
+    expect(faults).toEqual([]);
+  });
+}
+
+/** Returns a cell's height in CSS pixels, and the list's place. The element never makes a stage too low for its parts. */
+function cellIn(size: Size, count: number, parts: StageParts, hasStoreList: boolean) {
+  if (size.height < heightFor(size.width, count, parts)) {
+    return undefined;
+  }
+  const zoom = zoomFor(size, count, parts);
+  const units = { width: size.width / zoom, height: size.height / zoom };
+  const { logs, storeList } = planStage(units, count, 1, parts, { hasStoreList });
+  const list = !storeList ? "none" : storeList.x > (logs?.area.x ?? 0) ? "beside" : "below";
+  return { height: zoom * (logs?.cellHeight ?? 0), list };
+}
