@@ -17,23 +17,6 @@ test("the stamp of a stale read leaves the lease in sight", async ({ sharedPage:
   expect(await pixelsAround(cluster, 1, true, [22, 27, 34])).toBeGreaterThan(40);
 });
 
-test("an election is shown behind what is at the rim of the leader, and no longer than it leads", async ({
-  sharedPage: page,
-}) => {
-  const green = [26, 127, 55];
-  const cluster = await openPage(page, "?scenario=stale-lease");
-  await call(cluster, (element) => {
-    element.speed = 1 / 2;
-  });
-  await goTo(cluster, 1_270_000);
-  expect(await greenAround(cluster, 3, green)).toBeGreaterThan(200);
-  expect(await pixelsAround(cluster, 3, true, green)).toBeLessThan(40);
-  // R5 was elected a moment ago, and has crashed since.
-  await call(cluster, (element) => element.open("figure-8"));
-  await goTo(cluster, 640_000);
-  expect(await greenAround(cluster, 5, green)).toBe(0);
-});
-
 test("a client that waits shows what it waits for, and neither its last answer nor a dead leader", async ({
   sharedPage: page,
 }) => {
@@ -138,37 +121,6 @@ function pixelsAround(cluster: Locator, id: number, above: boolean, colour: numb
       return found;
     },
     { id, above, colour },
-  );
-}
-
-/** Counts the pixels of about this colour around a replica. */
-function greenAround(cluster: Locator, id: number, colour: number[]): Promise<number> {
-  return cluster.evaluate(
-    (element, { id, colour }) => {
-      const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
-      const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
-      const twin = stage?.shadowRoot?.querySelector("raft-stage-a11y");
-      const place = twin?.place({ kind: "replica", id });
-      const ctx = canvas?.getContext("2d");
-      if (!canvas || !ctx || !place) {
-        return -1;
-      }
-      const scale = canvas.width / canvas.clientWidth;
-      const r = 2 * place.r;
-      const { data } = ctx.getImageData(
-        (place.x - r) * scale,
-        (place.y - r) * scale,
-        2 * r * scale,
-        2 * r * scale,
-      );
-      let found = 0;
-      for (let at = 0; at < data.length; at += 4) {
-        const near = colour.every((part, place) => Math.abs((data[at + place] ?? 0) - part) < 40);
-        found += near && (data[at + 3] ?? 0) > 60 ? 1 : 0;
-      }
-      return found;
-    },
-    { id, colour },
   );
 }
 

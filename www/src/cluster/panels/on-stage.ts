@@ -42,7 +42,6 @@ export function kindsOnStage(frame: Frame, watched: number | undefined): Set<Leg
     handover: some((it) => it.handing_over_to !== undefined),
     waiting: some((it) => it.waiting_reads + it.waiting_requests > 0),
     receiving: some((it) => it.receiving),
-    disk_write: some((it) => it.writing),
     disk_corrupt: view.replicas.some(({ corrupt }) => corrupt),
     election_timer: some(({ role }) => role !== "leader"),
     entry_committed: some((it) => it.commit_index > 0),

@@ -43,11 +43,18 @@ export function layoutOf({ stageMode }: State) {
   return LAYOUTS.find((name) => name === stageMode);
 }
 
-/** Returns the SVG that stands for an embedded cluster where it cannot run. */
-export function fallbackPicture(run: RunningWorld, state: State, title?: string): string {
+/** Returns the SVG that stands for an embedded cluster or exercise where it cannot run. */
+export function fallbackPicture(run: RunningWorld, state: State, exerciseTitle?: string): string {
   const layout = layoutOf(state);
   const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
-  return asSvgText(
-    stillOfRun(run, state, { parts, title, width: COLUMN_WIDTH, theme: defaultTheme("light") }),
-  );
+  const format = { parts, width: COLUMN_WIDTH, theme: defaultTheme("light") };
+  const describe = exerciseTitle === undefined ? framePicture : exercisePicture;
+  return asSvgText(stillOfRun(run, state, { ...format, describe, title: exerciseTitle }));
 }
+
+/** Omits the words about majorities, which could answer an exercise's question. */
+const exercisePicture: DescribeFrame = (...inputs) => {
+  const { scene, look } = framePicture(...inputs);
+  const replicas = scene.replicas.map((replica) => ({ ...replica, shortfall: undefined }));
+  return { scene: { ...scene, replicas }, look };
+};

@@ -3,6 +3,7 @@
  * screen readers and the keyboard, and the stage draws the focus ring. Left and Right move among
  * items of one kind, and Up and Down move between kinds.
  */
+
 import { css, html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, ReplicaView, View } from "../../../pkg/raftarium.js";
@@ -16,6 +17,7 @@ import type { Frame } from "../../model/core/session.js";
 import { seatedClients } from "../../model/describe/simulated.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { pairsOf } from "../../picture/paint/world/links.js";
+import type { Shortfall } from "../../picture/scene/scene.js";
 import { type Subject, sameSubject, subjectKey } from "../../picture/scene/subject.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { repeat } from "../ui/repeat.js";
@@ -45,6 +47,7 @@ export class RaftStageA11y extends LitElement {
     freeze: { attribute: false },
     entries: { attribute: false },
     values: { attribute: false },
+    shortfall: { attribute: false },
     current: { state: true },
   };
   declare frame: Frame | undefined;
@@ -63,6 +66,7 @@ export class RaftStageA11y extends LitElement {
   declare entries: () => readonly Item[];
   /** Returns the applied values that are drawn at a replica. */
   declare values: (replica: ReplicaView) => readonly string[];
+  declare shortfall: ((id: number) => Shortfall | undefined) | undefined;
   /** The subject that gets the focus when the user tabs to the stage. */
   declare private current: Subject | undefined;
 
@@ -206,6 +210,7 @@ export class RaftStageA11y extends LitElement {
   #replica(replica: ReplicaView, view: View): Item {
     const selected = this.selected.includes(replica.id);
     const values = joined("items", this.values(replica));
+    const shortfall = this.shortfall?.(replica.id);
     return {
       subject: { kind: "replica", id: replica.id },
       label: joined("phrases", [
@@ -213,6 +218,7 @@ export class RaftStageA11y extends LitElement {
           replicaLabel(replica, view),
           values && say(words.store_holds, { values }),
         ]),
+        shortfall && words[shortfall],
         selected && words.is_selected,
       ]),
       pressed: selected,

@@ -8,6 +8,7 @@ import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
 import { spokenKeys } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
 import { harmAt } from "../../model/describe/frame-picture.js";
+import { Overwrites } from "../../model/describe/overwrites.js";
 import { pictureFor } from "../../model/describe/tour-picture.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
@@ -95,6 +96,7 @@ export class RaftStage extends Part {
     this.requestUpdate();
   });
   #drawnMs = 0;
+  readonly #overwrites = new Overwrites();
   readonly #forced = matchMedia("(forced-colors: active)");
   readonly #recolour = () => this.controller.refreshTheme();
   /** The number of replicas for which the stage's minimum height was last computed. */
@@ -206,6 +208,10 @@ export class RaftStage extends Part {
     }
   }
 
+  moved(): void {
+    this.#overwrites.reset();
+  }
+
   /** Draws a frame. With reduced motion, a playing cluster is drawn at most once per `STILL_MS`. */
   drawFrame(): void {
     const { state } = this.controller;
@@ -213,6 +219,7 @@ export class RaftStage extends Part {
     if (!run || !frame) {
       return;
     }
+    const overwrites = this.#overwrites.see(this.controller);
     const nowMs = performance.now();
     // While time waits for the reader, the picture is still, and a skipped frame may be the last.
     const isMoving = state.playing && !this.controller.pace.isWaiting;
@@ -227,15 +234,18 @@ export class RaftStage extends Part {
     const describe = this.director?.describe ?? pictureFor(this.controller);
     const setting = { parts: this.shown, reducedMotion: this.#motion.matches };
     const { scene, look } = describe(this.controller, run, frame, setting);
-    this.#stage?.draw(scene, {
-      ...look,
-      // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
-      focus:
-        (this.#input.isFocusVisible ? this.pointed : undefined) ??
-        this.hovered ??
-        state.opened ??
-        state.inspected,
-    });
+    this.#stage?.draw(
+      { ...scene, overwrites },
+      {
+        ...look,
+        // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
+        focus:
+          (this.#input.isFocusVisible ? this.pointed : undefined) ??
+          this.hovered ??
+          state.opened ??
+          state.inspected,
+      },
+    );
 
     this.#storeRows.follow(this.drawing?.storeList);
     // A message's menu needs the message's position, which is known only after drawing.
@@ -291,6 +301,7 @@ export class RaftStage extends Part {
         .freeze=${this.#freeze}
         .entries=${this.#entries}
         .values=${this.#values}
+        .shortfall=${this.#shortfall}
         @keydown=${this.#input.keydown}
       ></raft-stage-a11y>
       ${this.#storeRows.render(this.#stage?.zoom)}
@@ -341,6 +352,7 @@ export class RaftStage extends Part {
       : {};
     return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
   };
+  readonly #shortfall = (id: number) => this.drawing?.scene.replicas[id - 1]?.shortfall;
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {

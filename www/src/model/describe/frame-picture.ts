@@ -53,6 +53,8 @@ export function framePicture(
     isPlaying: playing,
     // A lesson's text refers to the values in the discs.
     comparesStores: !filter && (!parts || (parts.ring && parts.stores)),
+    // The words would answer the questions of a lesson or an exercise.
+    namesShortfalls: !filter,
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
     ...filter,

@@ -15,6 +15,8 @@ export interface SceneOptions extends SceneFilter {
   readonly isPlaying?: boolean;
   /** True to compare the stores key by key, once the discs cannot hold them. */
   readonly comparesStores?: boolean;
+  /** True to say which replicas lack a majority because of cut links. */
+  readonly namesShortfalls?: boolean;
   /** The wall time, which limits how often the stores change in a fast or busy run. */
   readonly nowMs?: number;
   /** The replica that the reader inspects. */
@@ -27,7 +29,7 @@ export interface SceneFilter {
   readonly hidesTerms?: boolean;
   /** True to omit what a leader knows of its followers, and unfinished writes unless the disks are drawn. */
   readonly hidesProgress?: boolean;
-  /** True to omit the flashes of elections and commits. */
+  /** True to omit the flashes of commits. */
   readonly hidesSuccess?: boolean;
   /** True if each replica has the standing that it believes in, instead of the newest. */
   readonly showsOwnStanding?: boolean;

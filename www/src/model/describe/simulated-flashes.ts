@@ -6,15 +6,13 @@
 
 import { endOf, type Flash } from "../../picture/scene/scene.js";
 import type { Frame } from "../core/session.js";
-import { flashKind, lifeUs } from "../core/time/flash-kinds.js";
+import { flashKind, lifeUs, STORY_US } from "../core/time/flash-kinds.js";
 import { isBroken } from "./find-harm.js";
 import type { SceneOptions } from "./options.js";
 
 const FLASHES_MAX = 96;
 /** With more commits than this, none flashes. Each lasts 0.7 s, so more would exceed three flashes per second. */
 const COMMITS_MAX = 2;
-/** A whole story happens at this instant, so a cluster that takes it over would flash all of its events at once. */
-const STORY_US = 1;
 
 export function flashesOf(
   { view, recent, nowUs }: Omit<Frame, "messages">,
@@ -24,7 +22,7 @@ export function flashesOf(
     return [];
   }
   const showsSuccess = !hidesSuccess && !isBroken(view);
-  const [flashes, commits]: [Flash[], Flash[]] = [[], []];
+  const commits: Flash[] = [];
   // Only the latest loss on each link is shown, so that losses don't pile up.
   const losses = new Map<string, Flash>();
   const committed = new Map<number, number>();
@@ -44,23 +42,7 @@ export function flashesOf(
       }
       committed.set(replica, last);
     }
-    if (age >= 1) {
-      continue;
-    }
-    if ("log_truncated" in what) {
-      flashes.push({
-        kind: "truncated",
-        age,
-        replica: what.log_truncated.replica,
-        first: what.log_truncated.last_index + 1,
-      });
-    } else if (
-      "leader_elected" in what &&
-      showsSuccess &&
-      view.replicas[what.leader_elected.replica - 1]?.role === "leader"
-    ) {
-      flashes.push({ kind: "elected", age, replica: what.leader_elected.replica });
-    } else if ("message_lost" in what) {
+    if (age < 1 && "message_lost" in what) {
       const lost = what.message_lost;
       const [from, to, share] = [endOf(lost.from), endOf(lost.to), lost.way_ppm / 1e6];
       // A cut's own mark shows where its messages end.
@@ -69,7 +51,5 @@ export function flashesOf(
       }
     }
   }
-  return [...losses.values(), ...(commits.length > COMMITS_MAX ? [] : commits), ...flashes].slice(
-    -FLASHES_MAX,
-  );
+  return [...losses.values(), ...(commits.length > COMMITS_MAX ? [] : commits)].slice(-FLASHES_MAX);
 }

@@ -13,6 +13,7 @@ import type { DetailCache } from "../core/world/detail-cache.js";
 import { SLOW_US } from "../core/world/latencies.js";
 import { configurationBefore } from "./majorities.js";
 import { type SceneOptions, termShown } from "./options.js";
+import { shortfallsOf } from "./shortfalls.js";
 
 /** The longest logs that are copied into the scene. */
 const COPIED_MAX = 40;
@@ -25,6 +26,7 @@ export function replicasOf(
   const { parts, hidesTerms, hidesTimers, hidesProgress, showsOwnStanding } = options;
   const newest = configurationOf(view);
   const stores = storesOf(view, details, options);
+  const shortfalls = options.namesShortfalls ? shortfallsOf(view, details) : [];
   const showsDisks = (!parts || parts.layout === "disk") && view.replicas.length <= LINKED_MAX;
   return view.replicas.map((replica) => {
     const { id, status, role, voted_for: vote, receiving, lease_until_us: leaseUs = 0 } = replica;
@@ -55,7 +57,8 @@ export function replicasOf(
       successor: nameOf(replica.handing_over_to),
       receiving: receiving && receiving.received / Math.max(1, receiving.total),
       waiting: replica.waiting_reads + replica.waiting_requests,
-      isWriting: replica.writing && !hidesProgress && !options.isFast,
+      shortfall: shortfalls[id - 1],
+      isWriting: replica.writing && !hidesProgress && !options.isFast && isSlow(replica, details),
       isCorrupt: replica.corrupt,
     };
   });
@@ -216,6 +219,15 @@ function diskOf(view: View, replica: ReplicaView, details: DetailCache): Disk {
     write: replica.status !== "crashed" ? write : lostWrite ? "lost" : undefined,
     holdsReply: isBehind && stored.waiting > 0 && !hasBug(view),
   };
+}
+
+/** True if a replica's disk is slow. The core is asked once for each write. */
+function isSlow({ id, term, durable_index }: ReplicaView, details: DetailCache): boolean {
+  return details.kept(
+    `slow ${id}`,
+    `${term} ${durable_index}`,
+    (world) => world.replica(id, 0).disk.write_us_max >= SLOW_US,
+  );
 }
 
 function timerOf(

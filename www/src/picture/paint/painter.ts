@@ -16,17 +16,18 @@ import { gapBetween, type Size } from "./layout.js";
 import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
 import { drawMachines, placeMachines } from "./logs/machines.js";
+import { drawOverwrites } from "./logs/overwrites.js";
 import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
 import type { Look, StageParts } from "./look.js";
 import { badgePlaces } from "./marks/badges.js";
-import { drawOutlines } from "./marks/outlines.js";
+import { drawMarks } from "./marks/outlines.js";
 import { drawPill, placePills } from "./marks/pills.js";
 import { drawCounters, placeVoterLabels } from "./members/counters.js";
 import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
 import { ListPainter } from "./store/list.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
-import { drawElections, drawFlashes } from "./world/flashes.js";
+import { drawFlashes } from "./world/flashes.js";
 import { placeMessages, withArrow } from "./world/flight.js";
 import { logBands } from "./world/gutter.js";
 import { labelMessages } from "./world/labels.js";
@@ -128,8 +129,8 @@ export class Painter {
 
     drawVoterOutlines(brush, picture);
     overlays?.behindMessages(brush, drawing);
+    drawMarks(brush, drawing);
     drawClientTies(brush, picture);
-    drawElections(brush, picture);
     // At high speed the stage draws the density of the traffic instead.
     if (!look.isFast) {
       drawWays(brush, drawing);
@@ -140,9 +141,6 @@ export class Painter {
     drawRegions(brush, picture);
     drawRingLegend(brush, legend);
     overlays?.behindReplicas(brush, drawing);
-    if (look.marks) {
-      drawOutlines(brush, drawing, look.marks);
-    }
     drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);
@@ -157,6 +155,7 @@ export class Painter {
     for (const pill of pills) {
       drawPill(brush, pill);
     }
+    drawOverwrites(brush, drawing);
     // The items that the user acts on come last, so that nothing covers them.
     drawPlates(brush, drawing);
     overlays?.inFront(brush, drawing);

@@ -37,6 +37,7 @@ export interface Scene {
   /** True once a safety property is broken. Nothing is then coloured as a success. */
   readonly isBroken?: boolean | undefined;
   readonly flashes?: readonly Flash[] | undefined;
+  readonly overwrites?: readonly Overwrite[] | undefined;
   readonly facts?: Facts | undefined;
   readonly regions?: Regions | undefined;
   readonly majorities?: Majorities | undefined;
@@ -92,10 +93,18 @@ export interface Replica {
   readonly receiving?: number | undefined;
   /** The number of reads and requests that wait at the replica. */
   readonly waiting?: number | undefined;
+  readonly shortfall?: Shortfall | undefined;
+  /** True while a slow disk is writing. */
   readonly isWriting?: boolean | undefined;
   readonly isCorrupt?: boolean | undefined;
   readonly note?: RowNote | undefined;
 }
+
+/**
+ * The way in which cut links deny a running member a majority. It is `cut_off` on a side with too few
+ * voters. It has `no_majority` if its side has enough, but too many of them are down or out of its reach.
+ */
+export type Shortfall = "cut_off" | "no_majority";
 
 /** The remark on a row of a table of given logs. */
 export interface RowNote {
@@ -242,16 +251,21 @@ export interface Speech {
 
 /** A recent event that is marked briefly. Its `age` grows from 0 to 1 while it fades. */
 export type Flash = { readonly age: number } & (
-  | { readonly kind: "elected"; readonly replica: number }
   | {
       readonly kind: "committed";
       readonly replica: number;
       readonly first: number;
       readonly last: number;
     }
-  | { readonly kind: "truncated"; readonly replica: number; readonly first: number }
   | ({ readonly kind: "lost"; readonly share: number } & Link)
 );
+
+/** The entries that a replica has just removed from its log, because they conflict with the leader's. */
+export interface Overwrite {
+  readonly replica: number;
+  readonly first: number;
+  readonly last: number;
+}
 
 /** The notes on a lesson's stage. */
 export interface Facts {

@@ -11,13 +11,16 @@ const LIVES_MS = {
   /** A stale read must never happen, so its flash lasts long enough to be read. */
   stale: 2400,
   committed: 700,
-  truncated: 1500,
+  truncated: 3000,
   answer: 1100,
 };
 /** The maximum virtual time for which a frequent notice is kept, at any speed. */
 export const FREQUENT_US_MAX = 1_000_000;
 /** The maximum virtual time for which a rare notice is kept, at any speed. */
 export const RARE_US_MAX = 5_000_000;
+
+/** A whole story happens at this instant, so a cluster that takes it over would flash all of its events at once. */
+export const STORY_US = 1;
 
 export type FlashKind = keyof typeof LIVES_MS;
 /** The kinds of flash that occur rarely. */

@@ -18,7 +18,9 @@ export function withRecent(known: readonly Notice[], notices: readonly Notice[],
     nowUs - notice.at_us < (isRare(notice) ? RARE_US_MAX : FREQUENT_US_MAX);
   const [oldest] = known;
   const changes = notices.length > 0 || (oldest && !isRecent(oldest));
-  return changes ? [...known, ...notices].filter(isRecent) : known;
+  // At the highest speeds, a rare notice may be old by the end of its own frame.
+  const added = notices.filter((notice) => isRare(notice) || isRecent(notice));
+  return changes ? [...known.filter(isRecent), ...added] : known;
 }
 
 /**

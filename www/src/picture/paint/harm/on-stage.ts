@@ -135,7 +135,7 @@ export function drawHarm(
     }
     const view = replicas[replica - 1];
     if (seat && view) {
-      drawBadges(brush, seat, { ...view, isWriting: false }, danger);
+      drawBadges(brush, seat, view, danger);
     }
     if (cell) {
       brush

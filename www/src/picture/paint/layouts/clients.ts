@@ -5,6 +5,8 @@ import { DEFAULT_STYLE, type Style } from "../style.js";
 
 const CARD = DEFAULT_STYLE.card;
 const CARD_WIDTH_MIN = 104;
+const CARD_GROWS_FROM = 42;
+const CARD_SCALE_MAX = 1.25;
 const GAP = 5;
 /** A card keeps this distance from a disc, for the disc's timer and badges. */
 const CLEARANCE = 12;
@@ -21,15 +23,24 @@ export function cardSize(width: number, style: Style) {
 
 /** Returns the places for cards beside the top of a ring. The upper left is last, as it holds the legend. */
 export function seatInCorners(area: Rect, replicas: readonly Disc[]): Disc[] {
+  // Beside large discs the cards grow too, unless that costs a corner.
+  const scale = clamp(1, (replicas[0]?.r ?? 0) / CARD_GROWS_FROM, CARD_SCALE_MAX);
+  const usual = freeCorners(area, replicas, 1);
+  const grown = freeCorners(area, replicas, scale);
+  return grown.length < usual.length ? usual : grown;
+}
+
+function freeCorners(area: Rect, replicas: readonly Disc[], scale: number): Disc[] {
   const middle = area.x + area.w / 2;
   const { r = 0 } = replicas[0] ?? {};
   const outermost = Math.max(2 * CARD.halfWidth, ...replicas.map(({ x }) => x - middle)) + r;
   const reach = Math.min(area.w / 2 - GAP, outermost + CORNER_REACH);
-  const halfWidth = clamp(CARD_WIDTH_MIN / 2, (reach - r - CLEARANCE - GAP) / 2, CARD.halfWidth);
+  const [halfHeight, widest] = [scale * CARD.r, scale * CARD.halfWidth];
+  const halfWidth = clamp(CARD_WIDTH_MIN / 2, (reach - r - CLEARANCE - GAP) / 2, widest);
   const card = (side: number, row: number) => ({
     x: middle + side * (reach - halfWidth),
-    y: area.y + GAP + CARD.r + row * (2 * CARD.r + GAP),
-    r: CARD.r,
+    y: area.y + GAP + halfHeight + row * (2 * halfHeight + GAP),
+    r: halfHeight,
     halfWidth,
   });
   return [card(1, 0), card(1, 1), card(-1, 1), card(-1, 0)].filter((place) =>

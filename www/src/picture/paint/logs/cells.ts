@@ -95,15 +95,17 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   } else {
     const row = Math.max(TERM_ROW.least, TERM_ROW.share * h);
     const termInk = drawTab(w, row, [corner, corner, 0, 0]);
-    const named =
-      style !== "bold" && h >= CAPTION.height && w >= CAPTION.width
-        ? [say(words.term, { term })]
-        : [];
+    const named = style !== "bold" && spellsTerm(box) ? [say(words.term, { term })] : [];
     brush.font("center", 400, sized(h, TERM_SIZE.ofHeight));
     const caption = brush.firstFitting(named, w - 4) ?? term;
     brush.squeezed(caption, x + w / 2, y + row / 2 + 1, termInk, w - 2);
     writeCommand(brush, { x, y: y + row - 1, w, h: h - row }, cell, ink);
   }
+}
+
+/** True if a cell with a command is large enough to say “term 1”. */
+export function spellsTerm({ w, h }: Pick<Rect, "w" | "h">): boolean {
+  return h >= CAPTION.height && w >= CAPTION.width;
 }
 
 /** Writes a term in the middle of a box. */

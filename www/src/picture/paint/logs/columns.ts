@@ -37,6 +37,8 @@ export interface ColumnNeeds {
   /** The widths of the widest term and command. The latter is 0 if no command can be shown. */
   readonly termWidth: number;
   readonly commandWidth: number;
+  /** The room after the columns, for the tags of replicas that lack a majority. */
+  readonly tagWidth?: number;
   readonly window: LogWindow;
 }
 
@@ -61,9 +63,9 @@ export function planColumns(
   needs: ColumnNeeds,
   choose: (count: number) => Pane[],
 ): Columns {
-  const { last, termWidth, commandWidth, window } = needs;
+  const { last, termWidth, commandWidth, tagWidth = 0, window } = needs;
   const left = plan.area.x + plan.labelWidth;
-  const room = plan.area.w - plan.labelWidth - plan.storeWidth;
+  const room = plan.area.w - plan.labelWidth - plan.storeWidth - tagWidth;
   const least = termWidth + NARROW.padding;
   const usual = clamp(NARROW.least, NARROW.share * plan.cellHeight, NARROW.most);
   const narrow = Math.max(least, Math.min(usual, Math.floor(room / COLUMNS_WANTED)));

@@ -20,13 +20,13 @@ export function captionSize({ w }: Rect): number {
   return w >= LARGE_FROM ? 14 : 12;
 }
 
-export function drawTitle(brush: Brush, box: Rect): void {
+export function drawTitle(brush: Brush, box: Rect, explainsTerms: boolean): void {
   const y = box.y + box.h / 2;
   const indent = brush.font("left", 700, captionSize(box)).width(words.logs) + 8;
   brush.text(words.logs, box.x, y, brush.theme.ink);
   brush.font("left", 400, captionSize(box));
-  const hint = brush.firstFitting([words.digit_is_term, words.digit_is_term_short], box.w - indent);
-  brush.text(hint ?? "", box.x + indent, y, brush.theme.muted);
+  const hints = explainsTerms ? [words.digit_is_term, words.digit_is_term_short] : [];
+  brush.text(brush.firstFitting(hints, box.w - indent) ?? "", box.x + indent, y, brush.theme.muted);
 }
 
 /** Writes as many indices as fit. The `named` ones are bold. */
@@ -35,6 +35,7 @@ export function drawIndices(
   plan: LogsPlan,
   { rows, folds, panes }: LogGrid,
   named: readonly number[],
+  saysEmpty: boolean,
 ): void {
   const { ink, muted, line } = brush.theme;
   const { area, labelWidth, storeWidth } = plan;
@@ -45,6 +46,10 @@ export function drawIndices(
     brush.text(words.log, area.x + 2, y, muted, labelWidth - 2);
   } else if (plan.label === "above") {
     brush.bar(area.x, area.y + HEADER - 2, area.w, 1, line);
+  }
+  if (saysEmpty) {
+    const text = brush.firstFitting([words.no_entries], area.w - labelWidth - storeWidth);
+    brush.text(text ?? "", area.x + labelWidth, y, muted);
   }
   if (storeWidth > 0) {
     brush

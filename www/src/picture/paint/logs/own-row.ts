@@ -27,10 +27,13 @@ import {
 } from "./cells.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";
 import { drawRowLabel, rowLabel } from "./row-label.js";
+import type { RowMark } from "./row-shortfall.js";
 import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
 
 /** The height of a mark below a cell. */
 const MARK_HEIGHT = 7;
+/** The ratio of an empty log's first cell to its height, until another log has an entry. */
+const SLOT_ASPECT = 2.5;
 
 type OwnRow = ReturnType<typeof ownRow>;
 
@@ -83,6 +86,7 @@ export function ownRow(
     card: replica.snapshot,
     ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
+    isEmpty: replica.log?.last === 0,
     termStyle,
     store: storeBox && {
       box: storeBox,
@@ -91,16 +95,21 @@ export function ownRow(
     // The indices of the marks. No entry has index 0, so 0 hides a mark.
     covered: isWatched ? (log.snapshot ?? 0) : 0,
     applied: isWatched ? (replica.store?.applied ?? 0) : 0,
-    awaited: log.copies?.index ?? 0,
     progress: log.progress,
   };
 }
 
-export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
-  const { danger, muted } = brush.theme;
+export function drawOwnRow(
+  brush: Brush,
+  plan: LogsPlan,
+  row: GridRow,
+  content: OwnRow,
+  mark?: RowMark,
+): void {
+  const { danger, muted, line } = brush.theme;
   const { strip } = row;
   const middle = strip.y + strip.h / 2;
-  drawRowLabel(brush, plan, row, content.label);
+  drawRowLabel(brush, plan, row, content.label, mark);
   if (content.store) {
     drawStoreBox(brush, content.store.box, content.store.lines, true);
   }
@@ -113,6 +122,12 @@ export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: 
       .font("center", 700, 13)
       .text(words.unreadable, strip.x + strip.w / 2, middle, danger.edge);
     return;
+  }
+  if (content.isEmpty) {
+    // The outline of the first cell shows where entries will go.
+    const w = Math.min(SLOT_ASPECT * strip.h, strip.w / 3);
+    const slot = boxOf(row, 1) ?? { ...strip, w };
+    brush.box(slot.x + 0.5, slot.y + 0.5, slot.w - 1, slot.h - 1, slot.h / 6).stroke(line);
   }
   const snapshot = boxOf(row, 1, content.replaced);
   let end = strip.x;
@@ -145,11 +160,11 @@ export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: 
   if (ending) {
     brush.text(ending, end + 4, middle, muted);
   }
-  drawMarks(brush, plan, row, content);
+  drawMarks(brush, row, content);
 }
 
 /** Draws the marks. They must stay inside the row's box, because only that box is cleared. */
-function drawMarks(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
+function drawMarks(brush: Brush, row: GridRow, content: OwnRow): void {
   const { box, strip } = row;
   const mark = (cell: Rect | undefined, draw: (cell: Rect) => void) => cell && draw(cell);
   const below = Math.min(strip.y + strip.h + 1, box.y + box.h - MARK_HEIGHT);
@@ -169,17 +184,12 @@ function drawMarks(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow):
       (before && { ...before, x: Math.min(before.x + before.w, strip.x + strip.w - 4) }),
     ({ x }) => drawNextMark(brush, x + 1, below),
   );
-  if (plan.label === "above") {
-    mark(boxOf(row, content.awaited), ({ x, y, w, h }) =>
-      brush.box(x - 1.5, y - 1.5, w + 3, h + 3, h / 6 + 2).stroke(brush.theme.ink, 1.5),
-    );
-  }
 }
 
 /** Returns the text that says where a log ends, if no visible entry does, in ever shorter forms. */
 function endingOf({ log }: Replica, endsInFold: boolean): string[] {
-  if (!log?.last) {
-    return log ? [words.no_entries] : [words.log_unknown, "?"];
+  if (!log) {
+    return [words.log_unknown, "?"];
   }
   return endsInFold ? [say(words.ends_at, { last: log.last }), `‹${log.last}`] : [];
 }

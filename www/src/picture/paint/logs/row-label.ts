@@ -4,10 +4,12 @@ import { say } from "../../../base/text/say.js";
 import { type Brush, DOT } from "../../canvas/brush.js";
 import { termPaint } from "../../canvas/palette.js";
 import type { Replica } from "../../scene/scene.js";
-import type { Disc, LogsPlan, Rect } from "../layout.js";
+import { clamp, type Disc, type LogsPlan, type Rect } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "../marks/shapes.js";
-import type { GridRow } from "./grid.js";
+import { drawTag } from "../marks/tags.js";
+import { boxOf, type GridRow } from "./grid.js";
 import { captionSize } from "./headings.js";
+import type { RowMark } from "./row-shortfall.js";
 
 const SIGN_RADIUS = 5;
 const GAP = 7;
@@ -17,8 +19,10 @@ type RowLabel = ReturnType<typeof rowLabel>;
 
 /** Returns the part of a replica that its label shows. */
 export function rowLabel(replica: Replica) {
-  const { name, alias, status, role, term, standing } = replica;
-  return { name, alias, status, role, term, standing, notes: notesOf(replica) };
+  const { name, alias, status, role, term, standing, log } = replica;
+  /** The index of the entry that the note is about. */
+  const noted = log?.copies?.tallies[0] ? log.copies.index : 0;
+  return { name, alias, status, role, term, standing, notes: notesOf(replica), noted };
 }
 
 /** Returns the word for a replica's status or role. It is empty if the role is unknown. */
@@ -45,9 +49,11 @@ export function roleName({ status, role, standing }: Role): string {
 export function drawRowLabel(
   brush: Brush,
   plan: LogsPlan,
-  { box, strip }: GridRow,
+  row: GridRow,
   label: RowLabel,
+  mark?: RowMark,
 ): void {
+  const { box, strip } = row;
   const { ink, muted, danger } = brush.theme;
   const isCrashed = label.status === "crashed";
   const isPlain = label.status === "running" && label.role === "follower";
@@ -71,7 +77,7 @@ export function drawRowLabel(
       .font("left", 400, size)
       .text(isCrashed ? (label.notes[0] ?? "") : term, box.x, y + 0.7 * size, muted);
   } else if (plan.label === "above") {
-    const y = (box.y + strip.y) / 2;
+    const y = (box.y + strip.y) / 2 + 1;
     const name = brush.font("left", 700, size + 1).fittedEnds(label.name, box.w / 2);
     brush.text(name, box.x, y, isCrashed ? muted : ink);
     let x = box.x + brush.width(name) + GAP;
@@ -81,11 +87,17 @@ export function drawRowLabel(
       drawRoleSign(brush, label, { x: x + SIGN_RADIUS, y, r: SIGN_RADIUS });
       x += 2 * SIGN_RADIUS + GAP;
     }
-    const note = brush
-      .font(isCrashed ? "left" : "right", 400, size)
-      .firstFitting(label.notes, box.x + box.w - x);
+    if (mark?.tag) {
+      const { tag, paint } = mark;
+      drawTag(brush, { ...tag, x: x + tag.halfWidth, y: y - 1 }, paint);
+      x += 2 * tag.halfWidth + GAP;
+    }
+    const end = box.x + box.w - GAP / 2;
+    const note = brush.font("left", 400, size).firstFitting(label.notes, end - x);
     if (note) {
-      brush.text(note, isCrashed ? x : box.x + box.w, y, label.role === "leader" ? ink : muted);
+      // A count of copies stands above its entry, as far as the row allows.
+      const start = clamp(x, boxOf(row, label.noted)?.x ?? x, end - brush.width(note));
+      brush.text(note, start, y, label.role === "leader" ? ink : muted);
     }
   }
 }

@@ -2,7 +2,7 @@
  * Decides which replicas share a row of the log table. In a small cluster each replica has its own
  * row. In a large cluster only leaders and the inspected replica do. The others are grouped by
  * state: those that keep up with the newest log, those that lag behind it, those that have
- * conflicting entries, and those that are not running.
+ * conflicting entries, and those that are not running. Replicas that lack a majority keep to themselves.
  *
  * Under load, no two logs are equal in every frame. So two logs share a row if one is a prefix of
  * the other, and the row shows how many replicas have each entry. A replica that has left its group
@@ -87,7 +87,7 @@ export class RowSharing {
       const now = { ...placeOf(replica, newest.runs, last, most), atMs: nowMs ?? 0 };
       const place = this.#settle(id, now);
       const own = place.sharing === "alone" || id === watched;
-      const key = own ? `alone ${id}` : `${place.sharing} ${place.term}`;
+      const key = own ? `alone ${id}` : `${place.sharing} ${place.term} ${replica.shortfall}`;
       const row = rows.get(key);
       if (row) {
         row.all.push(replica);

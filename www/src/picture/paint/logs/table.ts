@@ -12,11 +12,13 @@ import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
 import { HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
 import { FOLLOWING } from "../look.js";
+import { spellsTerm } from "./cells.js";
 import { planColumns } from "./columns.js";
 import { LogGrid } from "./grid.js";
 import { drawIndices, drawLogLegend, drawTitle } from "./headings.js";
 import { drawLogMap, placeMap } from "./map.js";
 import { drawOwnRow, ownRow } from "./own-row.js";
+import { drawEndTag, drawRowOutline, roomForTags, rowMark } from "./row-shortfall.js";
 import { RowSharing, type SharedRow } from "./rows.js";
 import { drawSharedRow, drawSharingHint, sharedRow } from "./shared-row.js";
 import { CalmPanes, type Heads } from "./window.js";
@@ -38,31 +40,51 @@ export class LogTable {
     const grid = this.#arrange(brush, plan, picture, heads, summary);
     const { title, footer } = plan;
     const columns = JSON.stringify([grid.rows[0]?.columns, grid.folds.map(({ x }) => x)]);
-    const knowsCommits = scene.replicas.some(({ log }) => log?.commit !== undefined);
+    // Empty logs have nothing to explain, and neither has a cell that says “term 1”.
+    const isEmpty = grid.last === 0;
+    const explainsCommits = !isEmpty && scene.replicas.some(({ log }) => log?.commit !== undefined);
+    const explainsTerms =
+      !look.hidesTerms &&
+      (grid.rows[0]?.columns ?? []).some(
+        ({ w, isWorded }) => !isWorded || !spellsTerm({ w, h: plan.cellHeight }),
+      );
     if (title && grid.map) {
       // The map has taken the legend's place.
-      show("title", title, knowsCommits, () => drawLogLegend(brush, title, knowsCommits, true));
+      show("title", title, [explainsCommits, explainsTerms], () =>
+        drawLogLegend(brush, title, explainsCommits, explainsTerms),
+      );
     } else if (title) {
-      show("title", title, "", () => drawTitle(brush, title));
+      show("title", title, explainsTerms, () => drawTitle(brush, title, explainsTerms));
     }
-    show("indices", { ...plan.area, h: HEADER }, [columns, heads.named], () =>
-      drawIndices(brush, plan, grid, heads.named),
+    const saysEmpty = isEmpty && scene.replicas.every(({ log }) => log);
+    show("indices", { ...plan.area, h: HEADER }, [columns, heads.named, saysEmpty], () =>
+      drawIndices(brush, plan, grid, heads.named, saysEmpty),
     );
     for (let place = 0; place < plan.rows; place += 1) {
       const [row, box] = [grid.rows[place], rowBox(plan, place)];
       const members = row?.ids.flatMap((id) => scene.replicas[id - 1] ?? []) ?? [];
       // A row that begins with its disc needs no tint to show whose it is.
       const isTinted = picture.layout.kind !== "rows" && members.some(({ id }) => isLit(look, id));
+      const mark = rowMark(brush, members, picture);
       const showRow = (content: unknown, draw: () => void) =>
-        show(`log ${place}`, box, [columns, isTinted, content], () => {
+        show(`log ${place}`, box, [columns, isTinted, mark, content], () => {
+          if (mark?.isOutlined) {
+            drawRowOutline(brush, { ...box, w: box.w - plan.storeWidth }, mark);
+          }
           if (isTinted) {
-            brush.box(box.x - 2, box.y + 1, box.w + 4, box.h - 2, 6).fill(brush.theme.accent.tint);
+            const inset = mark?.isOutlined ? 2 : 1;
+            brush
+              .box(box.x - 2, box.y + inset, box.w + 4 - 2 * inset, box.h - 2 * inset, 6)
+              .fill(brush.theme.accent.tint);
           }
           draw();
+          if (row && mark && plan.label !== "above") {
+            drawEndTag(brush, row.strip, mark);
+          }
         });
       if (row && members[0] && members.length === 1) {
         const content = ownRow(members[0], row, grid, picture);
-        showRow(content, () => drawOwnRow(brush, plan, row, content));
+        showRow(content, () => drawOwnRow(brush, plan, row, content, mark));
       } else if (row) {
         const content = sharedRow(members, row, grid, look);
         showRow(content, () => drawSharedRow(brush, row, content));
@@ -80,9 +102,8 @@ export class LogTable {
         drawLogMap(brush, map, summary, grid, heads.commit),
       );
     } else if (footer) {
-      const explainsTerms = !title && !look.hidesTerms;
-      show("footer", footer, [knowsCommits, explainsTerms], () =>
-        drawLogLegend(brush, footer, knowsCommits, explainsTerms),
+      show("footer", footer, [explainsCommits, explainsTerms], () =>
+        drawLogLegend(brush, footer, explainsCommits, explainsTerms && !title),
       );
     }
     return grid;
@@ -105,6 +126,7 @@ export class LogTable {
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
       commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, plan, scene),
+      tagWidth: roomForTags(brush, plan, picture),
       window,
     };
     const { columns, folds, panes } = planColumns(plan, needs, (count) =>
@@ -174,7 +196,7 @@ function singleRange({ last, selected, named }: Heads): Heads {
 }
 
 function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {
-  const { replicas, harm, flashes } = scene;
+  const { replicas, harm, overwrites } = scene;
   const named = [
     ...(harm ? evidenceOf(harm).flatMap(({ index }) => index ?? []) : []),
     ...((look.marks ?? look.spotlight)?.cells() ?? []),
@@ -185,7 +207,7 @@ function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {
     differ,
     named,
     selected: look.inspected?.kind === "entry" ? look.inspected.index : undefined,
-    cut: flashes?.findLast((flash) => flash.kind === "truncated")?.first,
+    cut: overwrites?.at(-1)?.first,
     ends: replicas
       .filter(({ status, standing }) => status === "running" && standing !== "outsider")
       .map(({ log }) => log?.last ?? 0),

@@ -13,13 +13,13 @@ const DRUM = "M-.5,-.42 a.5,.21 0 0 0 1,0 a.5,.21 0 0 0 -1,0 v.84 a.5,.21 0 0 0 
 const SIZE = { small: 5.5, least: 7, share: 0.23, most: 12 };
 
 /** Returns the places of the badges that stay for long, which labels keep clear of. */
-export function badgePlaces({ scene, look, layout }: Picture): Disc[] {
+export function badgePlaces({ scene, layout }: Picture): Disc[] {
   return layout.replicas.flatMap(({ x, y, r }, place) => {
-    const { status, role, isGuessed, isWriting } = scene.replicas[place] ?? {};
+    const { status, role, isGuessed } = scene.replicas[place] ?? {};
     const { size, reach } = badgeOn(r);
     const offsets = [
       ...(status === "crashed" || role === "leader" ? [-reach] : []),
-      ...(isGuessed || (isWriting && !look.playing) ? [reach] : []),
+      ...(isGuessed ? [reach] : []),
     ];
     return offsets.map((offset) => ({ x: x + offset, y: y + offset, r: size }));
   });
@@ -48,8 +48,6 @@ export function drawBadges(brush: Brush, { x, y, r }: Disc, replica: Replica, pa
   }
   if (replica.isCorrupt) {
     drawCorruptBadge(brush, right, bottom, size);
-  } else if (replica.isWriting && !isSmall) {
-    drawDiskBadge(brush, right, bottom, size);
   } else if (replica.isGuessed) {
     const { surface, ink } = brush.theme;
     brush
@@ -93,15 +91,10 @@ export function drawStalledBadge(brush: Brush, x: number, y: number, size: numbe
 
 /** Draws the badge of an unreadable disk: a drum, struck out. */
 export function drawCorruptBadge(brush: Brush, x: number, y: number, size: number): void {
-  drawDiskBadge(brush, x, y, size);
-  brush.shape(SLASH, x, y, size).stroke(brush.theme.danger.edge, 2.5);
-}
-
-/** Draws the badge of a disk that is writing: a small drum. */
-export function drawDiskBadge(brush: Brush, x: number, y: number, size: number): void {
   const { theme } = brush;
   brush.circle(x, y, size).fill(theme.surface).stroke(theme.muted, 1.5);
   brush.shape(DRUM, x, y, size).stroke(theme.ink, 1.25);
+  brush.shape(SLASH, x, y, size).stroke(theme.danger.edge, 2.5);
 }
 
 /** Draws a green tick or a red cross. */

@@ -29,13 +29,7 @@ import { drawLost } from "../world/flashes.js";
 import { measured, QUIET_DOT } from "../world/labels.js";
 import { drawClog, drawCutBothWays, drawCutOneWay } from "../world/links.js";
 import { drawDot, drawPlate } from "../world/messages.js";
-import {
-  drawCorruptBadge,
-  drawCrossBadge,
-  drawDiskBadge,
-  drawPauseBadge,
-  drawStalledBadge,
-} from "./badges.js";
+import { drawCorruptBadge, drawCrossBadge, drawPauseBadge, drawStalledBadge } from "./badges.js";
 import { contentsOf, drawPill, measurePill } from "./pills.js";
 
 export type OtherKind = keyof typeof DRAWS;
@@ -112,7 +106,6 @@ const DRAWS = {
   handover: pill({ successor: replicaName(3) }),
   waiting: pill({ waiting: 2 }),
   receiving: pill({ receiving: 0.37 }),
-  disk_write: (brush, x, y) => drawDiskBadge(brush, x, y, 9),
   disk_corrupt: (brush, x, y) => drawCorruptBadge(brush, x, y, 9),
   election_timer: drawTimerSample,
   entry_committed: entry("x=1"),

@@ -1,8 +1,13 @@
 /** Outlines the replicas and entries that a text names. */
 import type { Brush } from "../../canvas/brush.js";
+import type { Spotlight } from "../../scene/spotlight.js";
 import type { Drawing } from "../drawing.js";
-import { boxAround, type Disc, PHONE_WIDTH, type Rect } from "../layout.js";
+import { boxAround, type Disc, type Layout, PHONE_WIDTH, type Rect } from "../layout.js";
 import { groupsOf } from "../world/partitions.js";
+import { placeOf } from "../world/selection.js";
+
+/** The narrator's mark: its distance from a disc and from a cell, and its width. It is broader than a selection. */
+const MARK = { disc: 8.5, cell: 2, width: 4 };
 
 /** The rounded rectangle around an item on the stage. */
 export interface Outline extends Rect {
@@ -13,21 +18,13 @@ export interface Outline extends Rect {
  * Outlines the entries that the step names, or else its replicas. An outline around every replica
  * would say nothing, so it is left out.
  */
-export function drawOutlines(
-  brush: Brush,
-  { scene, look, layout, grid }: Drawing,
-  spotlight = look.spotlight,
-): void {
+export function drawOutlines(brush: Brush, drawing: Drawing): void {
+  const { scene, look, layout } = drawing;
+  const { spotlight } = look;
   if (!spotlight || scene.harm) {
     return;
   }
-  const cells = scene.replicas.flatMap(({ id }) => {
-    const named = spotlight.cells(id);
-    // Neighbouring entries share an outline.
-    return groupsOf(named, (a, b) => Math.abs(a - b) === 1).flatMap(
-      (run) => grid?.cells(id, Math.min(...run), Math.max(...run)) ?? [],
-    );
-  });
+  const cells = namedCells(drawing, spotlight);
   // A further outline around a replica would look like a third set of voters.
   const seats = scene.majorities
     ? []
@@ -41,11 +38,48 @@ export function drawOutlines(
       );
     }
     for (const seat of cells.length === 0 && seats.length < layout.count ? seats : []) {
-      // The outlines of neighbouring rows must not cross.
-      const around = layout.kind === "rows" ? Math.min(10, layout.spacing / 2 - seat.r - 1.5) : 10;
-      trace(brush, seatOutline(seat), around).stroke(brush.theme.ink, 2);
+      trace(brush, seatOutline(seat), reachIn(layout, seat, 10)).stroke(brush.theme.ink, 2);
     }
   });
+}
+
+/** Marks the replicas and entries that the narrator names, in the colour of the narrator's line. */
+export function drawMarks(brush: Brush, drawing: Drawing): void {
+  const { scene, look, layout } = drawing;
+  const { marks } = look;
+  if (!marks || scene.harm) {
+    return;
+  }
+  const { edge } = brush.theme.accent;
+  for (const cell of namedCells(drawing, marks)) {
+    trace(brush, { ...cell, corner: cell.h / 7 }, MARK.cell).stroke(edge, MARK.width - 1);
+  }
+  const named = scene.replicas.filter(({ id }) => marks.names(id));
+  // A mark on every replica would say nothing.
+  for (const { id } of named.length < layout.count ? named : []) {
+    const place = placeOf(drawing, { kind: "replica", id });
+    if (place?.halfWidth) {
+      // Without discs, the mark is around the name of a row.
+      trace(brush, seatOutline(place), 0).stroke(edge, MARK.width / 2);
+    } else if (place) {
+      const r = place.r + reachIn(layout, place, Math.min(MARK.disc, place.r / 2));
+      brush.circle(place.x, place.y, r).stroke(edge, MARK.width);
+    }
+  }
+}
+
+/** Returns the boxes of the named entries. Neighbouring entries share one. */
+function namedCells({ scene, grid }: Drawing, names: Spotlight): Rect[] {
+  return scene.replicas.flatMap(({ id }) =>
+    groupsOf(names.cells(id), (a, b) => Math.abs(a - b) === 1).flatMap(
+      (run) => grid?.cells(id, Math.min(...run), Math.max(...run)) ?? [],
+    ),
+  );
+}
+
+/** Returns the distance of an outline from its disc. The outlines of neighbouring rows must not cross. */
+function reachIn({ kind, spacing }: Layout, { r }: Disc, wanted: number): number {
+  return kind === "rows" ? Math.min(wanted, spacing / 2 - r - 1.5) : wanted;
 }
 
 export function seatOutline(seat: Disc): Outline {

@@ -4,18 +4,30 @@ import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import type { Point } from "../../canvas/hit.js";
+import type { Paint } from "../../canvas/palette.js";
 import type { Replica, Tally } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
-import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
+import {
+  boxAround,
+  clamp,
+  type Disc,
+  gapBetween,
+  type Layout,
+  LINKED_MAX,
+  NAMED_INSIDE,
+} from "../layout.js";
 import { shownClients } from "../world/clients.js";
 import { betweenRows, gutterWidth, inGutter, logBands } from "../world/gutter.js";
 import { regionHeadings } from "../world/regions.js";
 import { BOTH_CAPTIONS_FROM, outsideLabels } from "../world/replicas.js";
+import { shortfallPaint } from "../world/sides.js";
 import { badgePlaces } from "./badges.js";
 import { SHEET } from "./shapes.js";
+import { drawTag, measureTag } from "./tags.js";
 
 /** The size of the letters, as a share of the disc's radius. */
 const SIZE = { share: 0.26, most: 13 };
+const TAG_SIZE = { share: 0.33, most: 18 };
 /** The room above and below the letters. */
 const LEADING = 3;
 const PADDING = 6;
@@ -34,6 +46,8 @@ interface Content {
   readonly texts: readonly string[];
   readonly glyph?: string;
   readonly isAlarm?: boolean;
+  /** The colours of a pill that is drawn as a tag. */
+  readonly paint?: Paint;
   /** True if the pill prefers the place below its disc. Rows ignore this. */
   readonly isBelow?: boolean;
 }
@@ -52,7 +66,11 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
     if (!seat) {
       continue;
     }
-    for (const content of contentsAt(seat, replica, picture)) {
+    const contents = [
+      ...shortfallAt(brush, replica, picture),
+      ...contentsAt(seat, replica, picture),
+    ];
+    for (const content of contents) {
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
         ...shownClients(picture).map(({ seat }) => seat),
@@ -62,21 +80,38 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
         ...(layout.kind === "rows" ? badgePlaces(picture) : []),
         ...pills,
       ];
-      const size = Math.floor(clamp(TEXT_MIN, SIZE.share * seat.r, SIZE.most));
+      const { share, most } = content.paint ? TAG_SIZE : SIZE;
+      const size = Math.floor(clamp(TEXT_MIN, share * seat.r, most));
       const forms = content.texts.map((text) => measurePill(brush, content, text, size));
       const trials = trialsAt(seat, forms, layout);
       const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
-      pills.push(...(free ? [free] : []));
+      // A tag must not be missed, so it may cover a neighbour's rim.
+      const best = free ?? (content.paint && trials[0]);
+      pills.push(...(best ? [best] : []));
     }
   }
   return pills;
 }
 
+/** Returns the tag of a replica that lacks a majority. In a crowd, a run of neighbours shares one. */
+function shortfallAt(
+  brush: Brush,
+  { id, shortfall }: Replica,
+  { scene, layout }: Picture,
+): Content[] {
+  const isShared = layout.count > LINKED_MAX && scene.replicas[id - 2]?.shortfall === shortfall;
+  if (!shortfall || isShared) {
+    return [];
+  }
+  const paint = shortfallPaint(brush.theme, scene.harm !== undefined);
+  return [{ texts: [words[shortfall]], paint }];
+}
+
 function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): Content[] {
   const { kind, axis, logs } = layout;
-  // Among small discs, only a faulty clock is rare enough for a pill.
+  // Among small discs, only a faulty clock and a snapshot are rare enough for a pill.
   if (r < NAMED_INSIDE && !kind) {
-    return contentsOf({ clockRate: replica.clockRate });
+    return contentsOf({ clockRate: replica.clockRate, receiving: replica.receiving });
   }
   const lacksRole = kind === "rows" && r < BOTH_CAPTIONS_FROM && logs?.label !== "role";
   // An axis shows the lease itself, and beside the times of reads it would seem to be one of them.
@@ -84,6 +119,10 @@ function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): 
   return [
     ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
     ...contentsOf(hidesLease ? { ...replica, leaseLeftUs: undefined } : replica),
+    // The layout `disk` shows the write itself.
+    ...(replica.isWriting && kind !== "disk"
+      ? [{ texts: [words.pill_writing_to_disk, words.pill_writing], isBelow: true }]
+      : []),
   ];
 }
 
@@ -103,15 +142,18 @@ function trialsAt(seat: Disc, forms: readonly Pill[], layout: Layout): Pill[] {
   const isNarrow = (pill: Pill) =>
     pill === forms.at(-1) || 2 * pill.halfWidth <= GUTTER_SHARE * gutterWidth(layout);
   const narrow = isRows ? forms.filter(isNarrow) : [];
-  return [
-    ...near,
-    ...narrow.flatMap((pill) => inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at }))),
-  ];
+  const beside = narrow.flatMap((pill) =>
+    inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at })),
+  );
+  // A tag leaves the room between the rows to the other pills, and to the sentence about the split.
+  return forms[0]?.paint ? [...beside, ...near] : [...near, ...beside];
 }
 
 function placesAround({ field, kind }: Layout, { x, y, r }: Disc, pill: Pill): Point[] {
   const { halfWidth, isBelow } = pill;
-  const middle = clamp(halfWidth + 3, x, field.width - halfWidth - 3);
+  // A tag is large, and must clear the badge at the upper left.
+  const shift = pill.paint ? r / 3 : 0;
+  const middle = clamp(halfWidth + 3, x + shift, field.width - halfWidth - 3);
   const at = (side: number) => ({ x: middle, y: y + side * (r + REACH) });
   const beside = [0, -1, 1].flatMap((line) =>
     [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * pill.r + 1) })),
@@ -122,6 +164,9 @@ function placesAround({ field, kind }: Layout, { x, y, r }: Disc, pill: Pill): P
 }
 
 export function measurePill(brush: Brush, content: Content, text: string, size = TEXT_MIN): Pill {
+  if (content.paint) {
+    return { ...content, ...measureTag(brush, text, size) };
+  }
   const width =
     brush.font("center", 700, size).width(text) + (content.glyph ? GLYPH : 0) + 2 * PADDING;
   return {
@@ -188,6 +233,10 @@ function fractionsOf(tallies: readonly Tally[]): string {
 }
 
 export function drawPill(brush: Brush, pill: Pill): void {
+  if (pill.paint) {
+    drawTag(brush, pill, pill.paint);
+    return;
+  }
   const { surface, ink, danger } = brush.theme;
   const { glyph, text, r } = pill;
   const { x, y, w, h } = boxAround(pill);

@@ -14,12 +14,13 @@ import { detour, pathOf, trackBetween } from "./tracks.js";
 /** The measures of a card, as shares of half its height. */
 const SHARES = {
   figure: 0.45,
+  smallFigure: 0.3,
   figureAt: 0.8,
   textAt: 1.5,
-  padding: 0.3,
+  padding: 0.5,
   name: 0.48,
   state: 0.55,
-  line: 0.4,
+  line: 0.38,
 };
 /** A card's text is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.25;
@@ -107,13 +108,13 @@ function drawCard(
       PERSON_SHAPE,
       x + SHARES.figureAt * r,
       isTight ? upper : seat.y,
-      (isTight ? SHARES.padding : SHARES.figure) * r,
+      (isTight ? SHARES.smallFigure : SHARES.figure) * r,
     )
     .fill(theme.ink);
   const left = x + SHARES.textAt * r;
   const size = Math.max(TEXT_MIN, Math.round(SHARES.name * r));
   brush.font("left", 700, size).text(client.name, left, upper, theme.ink, end - left);
-  const free = end - left - brush.width(client.name) - SHARES.padding * r;
+  const free = end - left - brush.width(client.name) - SHARES.smallFigure * r;
   const note = brush.font("right", 400, size).firstFitting(notesOf(client), free);
   if (note) {
     brush.text(note, end, upper, theme.muted);
@@ -153,7 +154,7 @@ function drawTornCard(
   const { ink } = brush.theme;
   const { x, y, w, h } = boxAround(seat);
   brush.font("center", 700, Math.max(TEXT_MIN, Math.round(SHARES.name * seat.r)));
-  const padding = SHARES.padding * seat.r;
+  const padding = SHARES.smallFigure * seat.r;
   const indent = clamp(SHARES.textAt * seat.r, brush.width(name) + padding, w / 3);
   // The client's lanes begin underneath its name.
   brush.box(x, y, indent, h, seat.r / 2).fill(groundsOf(brush.theme, layout).ground);

@@ -16,7 +16,6 @@ export function drawTimer(brush: Brush, { x, y, r }: Disc, left: number | undefi
   }
   const colour = left < SOON ? theme.danger.edge : theme.muted;
   if (r >= NAMED_INSIDE) {
-    brush.circle(x, y, r + 4).stroke(theme.line);
     brush.circle(x, y, r + 4, left).stroke(colour, 3);
   } else {
     // Small replicas are many, and a thin line is far cheaper to draw than a broad one.
@@ -29,13 +28,13 @@ export function drawTimerSample(brush: Brush, x: number, y: number): void {
 }
 
 /**
- * Draws a replica's disc. The rim shows the role without relying on colour: double for a leader,
- * dashed for a candidate, dotted for a pre-candidate, and single for a follower.
+ * Draws a replica's disc. It shows the role without relying on hue: it is filled for a leader, and its
+ * rim is dashed for a candidate, dotted for a pre-candidate, and plain for a follower.
  */
 export function drawDisc(
   brush: Brush,
   { x, y, r }: Disc,
-  { role, status, standing = "voter", receiving }: Replica,
+  { role, status, standing = "voter" }: Replica,
   { fill, tint, edge }: Paint,
 ): void {
   const small = r < NAMED_INSIDE;
@@ -51,13 +50,5 @@ export function drawDisc(
   } else {
     const votes = standing === "voter" || standing === "outgoing";
     brush.stroke(votes ? edge : brush.theme.line);
-    if (role === "leader") {
-      // A leader has a second rim, where other replicas have their timer.
-      brush.circle(x, y, r + (small ? 3 : 4)).stroke(edge, small ? 1.5 : 2);
-    }
-  }
-  if (receiving !== undefined) {
-    // An arc along the rim shows how much of a snapshot the follower has received.
-    brush.circle(x, y, r - 2, receiving).stroke(brush.theme.accent.edge, 3);
   }
 }

@@ -1,11 +1,12 @@
-/** Draws the links between the replicas, cut and clogged ones too, and the islands of a partition. */
+/** Draws the links between the replicas, cut and clogged ones too, over the sides of a partition. */
 
 import { type Brush, DOT } from "../../canvas/brush.js";
 import type { Link } from "../../scene/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
-import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
-import { convexHull, cutsIn, islandsOf } from "./partitions.js";
+import { type Disc, LINKED_MAX } from "../layout.js";
+import { cutsIn, islandsOf } from "./partitions.js";
 import { drawRowGroups } from "./row-groups.js";
+import { drawSides } from "./sides.js";
 import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
 
 /**
@@ -24,10 +25,9 @@ const ONE_WAY_AT = 0.55;
 /** A bar across the direction of travel. */
 const BAR = "M0,-1 V1";
 
-export function drawNetwork(
-  brush: Brush,
-  { scene: { replicas, cuts, clogs = [] }, look, layout }: Picture,
-): void {
+export function drawNetwork(brush: Brush, picture: Picture): void {
+  const { scene, look, layout } = picture;
+  const { cuts, clogs = [] } = scene;
   const lit = look.focus?.kind === "link" ? look.focus : undefined;
   const showsIdle = !look.hidesIdleLinks;
   const { theme } = brush;
@@ -51,17 +51,13 @@ export function drawNetwork(
     const track = linkTrack(layout, link);
     return brush.path(track ? pathOf(track) : "");
   };
-  if (layout.kind === "rows") {
-    drawRowGroups(brush, layout, islands, (id) => replicas[id - 1]?.name ?? "");
-  } else if (!layout.kind) {
-    drawIslands(
-      brush,
-      layout,
-      islands.length > 1 || (!showsIdle && layout.style.shadesWholeRing) ? islands : [],
-    );
-  }
   for (const { x, y, w, h } of layout.regions ?? []) {
     brush.box(x, y, w, h, 24).fill(groundsOf(theme, layout).group);
+  }
+  if (layout.kind === "rows") {
+    drawRowGroups(brush, picture, islands);
+  } else if (islands.length > 1 || (!layout.kind && !showsIdle && layout.style.shadesWholeRing)) {
+    drawSides(brush, picture, islands);
   }
   if (lit) {
     line(lit).stroke(theme.accent.edge, 16).stroke(theme.accent.tint, 12);
@@ -105,25 +101,6 @@ export function cutMarks({ scene, layout }: Picture): Disc[] {
 export function pairsOf(count: number): Link[] {
   const ids = Array.from({ length: count }, (_, at) => at + 1);
   return ids.flatMap((from) => ids.slice(from).map((to) => ({ from, to })));
-}
-
-/** Draws each group of a partition as an island: a very broad line around its replicas. */
-function drawIslands(brush: Brush, layout: Layout, islands: number[][]): void {
-  const { theme } = brush;
-  const { replicas, spacing } = layout;
-  const shade = groundsOf(theme, layout).group;
-  const r = replicas[0]?.r ?? 0;
-  // Make the margin as wide as the space between neighbours allows.
-  const shore = Math.max(r + 5, Math.min(r + 13, spacing / 2 - 4));
-  // Draw the largest island first, so that it does not cover a smaller one.
-  for (const ids of islands.toSorted((a, b) => b.length - a.length)) {
-    const hull = convexHull(ids.flatMap((id) => replicas[id - 1] ?? []));
-    // The path ends with a tiny segment, because the path around a single replica would otherwise
-    // have no length and draw nothing.
-    brush.path(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`, "round");
-    brush.stroke(islands.length > 1 ? theme.line : shade, 2 * shore);
-    brush.stroke(shade, 2 * shore - 2.5).fill(shade);
-  }
 }
 
 /**

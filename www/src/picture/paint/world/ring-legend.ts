@@ -1,6 +1,7 @@
 /** Draws the legend in a ring's corner. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
+import { gapToLine } from "../../canvas/hit.js";
 import type { Picture } from "../drawing.js";
 import { boxAround, type Disc, discIn, gapBetween } from "../layout.js";
 import { drawTimerSample } from "./discs.js";
@@ -26,6 +27,12 @@ export function placeRingLegend(
   const w =
     LEGEND.indent + Math.max(brush.width(words.election_timer), brush.width(words.heartbeat));
   const place = discIn({ x: LEGEND.x, y: LEGEND.y, w, h: 2 * LEGEND.line - LEGEND.clearance });
+  // The outline of a partition's side may run along the ring's upper left edge.
+  const [top, left] = [layout.replicas[0], layout.replicas.at(-1)];
+  const corner = [LEGEND.x + w, LEGEND.y + 2 * LEGEND.line] as const;
+  if (scene.cuts.length > 0 && top && left && gapToLine(top, left, ...corner) < top.r) {
+    return undefined;
+  }
   return taken.every((other) => gapBetween(place, other) >= LEGEND.clearance) ? place : undefined;
 }
 

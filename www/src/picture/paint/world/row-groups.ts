@@ -3,9 +3,9 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
-import { groundsOf } from "../drawing.js";
-import type { Layout } from "../layout.js";
+import { groundsOf, type Picture } from "../drawing.js";
 import { orderOf, PHONE_WIDTH } from "../layout.js";
+import { cutOffPaint, OUTLINE_WIDTH } from "./sides.js";
 
 /** The middle of the text between two sides, as a share of the width. */
 const SPLIT_AT = 0.64;
@@ -16,16 +16,16 @@ const BRIEF = { gapBelow: 22, storeWidths: 1.4 };
 const FENCE_GAP = 12;
 
 /**
- * Shades each run of rows that can reach one another, and says between the runs that the network is split.
+ * Outlines each run of rows that can reach one another, and says between the runs that the network is split.
  * If other rows lie between those of one side, a line across the stage would divide that side. It then
  * gets the whole ground, on which the other rows are fenced in.
  */
 export function drawRowGroups(
   brush: Brush,
-  layout: Layout,
+  { scene, layout }: Picture,
   islands: readonly number[][],
-  nameOf: (id: number) => string,
 ): void {
+  const nameOf = (id: number) => scene.replicas[id - 1]?.name ?? "";
   const { replicas, spacing, logs, storeList } = layout;
   const width = logs && storeList && storeList.x > logs.area.x ? storeList.x : layout.width;
   const { danger } = brush.theme;
@@ -41,11 +41,16 @@ export function drawRowGroups(
     .sort((a, b) => b.length - a.length);
   const shade = brush.theme[layout.style.grounds.rows];
   const ground = surrounding ? shade : groundsOf(brush.theme, layout).ground;
-  const band = (x: number, y: number, h: number) =>
-    brush.box(x, y, width - margin - x, h, isPhone ? 12 : 20);
+  const band = (ids: readonly number[], x: number, y: number, h: number) => {
+    const paint = cutOffPaint(brush.theme, scene, ids);
+    brush.box(x, y, width - margin / 2 - x, h, isPhone ? 12 : 20).fill(paint?.tint ?? shade);
+    if (islands.length > 1) {
+      brush.stroke(paint?.edge ?? brush.theme.muted, OUTLINE_WIDTH);
+    }
+  };
   const { x = 0, y = 0, r = 0 } = replicas[(order[0] ?? 0) - 1] ?? {};
   if (surrounding) {
-    band(margin, y - spacing / 2 + 2, replicas.length * spacing - 4).fill(shade);
+    band(surrounding, margin, y - spacing / 2 - 1, replicas.length * spacing + 2);
   }
   // A replica that is cut off lies between two lines, and only the first one names it.
   let lastAlone: number | undefined;
@@ -53,12 +58,11 @@ export function drawRowGroups(
     const top = (replicas[(order[row] ?? 0) - 1]?.y ?? 0) - spacing / 2;
     const rows = (starts[at + 1] ?? replicas.length) - row;
     const [above, below] = [at > 0 ? inset : 2, at + 1 < starts.length ? inset : 2];
+    const side = islandOf(row) ?? [];
     if (!surrounding) {
-      band(margin, top + above, rows * spacing - above - below).fill(shade);
-    } else if (islandOf(row) !== surrounding) {
-      brush.faded(0.5, () =>
-        band(x - r - FENCE_GAP, top + 2, rows * spacing - 4).stroke(danger.edge, 2, [7, 5]),
-      );
+      band(side, margin, top + above, rows * spacing - above - below);
+    } else if (side !== surrounding) {
+      band(side, x - r - FENCE_GAP, top + 2, rows * spacing - 4);
     }
     if (at > 0) {
       const [alone] = [islandOf(row), islandOf(row - 1)].find((ids) => ids?.length === 1) ?? [];
@@ -67,7 +71,9 @@ export function drawRowGroups(
       const named = surrounding
         ? [say(words.network_sides, { sides }), say(words.split_sides, { sides })]
         : [];
-      const split = brush.firstFitting(named, 2 * (1 - SPLIT_AT) * width - 4 * margin);
+      // On a phone, the left half has the pills of the discs.
+      const room = isPhone ? width / 2 - 5 * margin : 2 * (1 - SPLIT_AT) * width - 4 * margin;
+      const split = brush.firstFitting(named, room);
       const whole = alone
         ? say(words.is_cut_off, { replica: nameOf(alone) })
         : (split ?? words.network_split);
@@ -77,17 +83,13 @@ export function drawRowGroups(
         ? (brush.firstFitting([whole], BRIEF.storeWidths * logs.storeWidth) ?? words.split_brief)
         : whole;
       const half = brush.width(text) / 2 + 10;
-      if (!surrounding) {
-        brush.faded(0.5, () =>
-          brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
-        );
-      }
-      if (alone ? alone !== lastAlone : at === 1) {
+      // A replica that is marked as cut off needs no sentence.
+      if (alone ? alone !== lastAlone && !scene.replicas[alone - 1]?.shortfall : at === 1) {
         // The margin of a lease runs through the middle of its axis.
         const usual = layout.axis ? layout.axis.x + half - 10 : SPLIT_AT * width;
         // On a phone, the middle has the tags of the entries.
         const middle = isPhone && logs ? width - margin - half : usual;
-        brush.bar(middle - half, top - 3, 2 * half, 6, ground);
+        brush.box(middle - half, top - 8, 2 * half, 16, 8).fill(ground);
         brush.text(text, middle, top, danger.edge);
       }
       lastAlone = alone;

@@ -1,0 +1,69 @@
+/**
+ * Decides which overwritten entries the picture names. Unlike a flash, the word is meant to be read, so it
+ * lasts for wall time, whatever the speed and the narrator do to virtual time.
+ */
+import type { View } from "../../../pkg/raftarium.js";
+import type { Overwrite } from "../../picture/scene/scene.js";
+import type { Controller } from "../core/controller.js";
+import type { Frame } from "../core/session.js";
+import { lifeUs, STORY_US } from "../core/time/flash-kinds.js";
+import type { RunningWorld } from "../core/world/running-world.js";
+
+const SHOWN_MS = 3000;
+
+export class Overwrites {
+  #shown: (Overwrite & { readonly untilMs: number })[] = [];
+  /** The previous frame, unless the run has jumped since. */
+  #before: { readonly run: RunningWorld; readonly view: View } | undefined;
+  #cancelRedraw: (() => void) | undefined;
+
+  /** Forgets the previous frames, after a seek. */
+  reset(): void {
+    this.#shown = [];
+    this.#before = undefined;
+  }
+
+  /** Returns the overwrites to name in the shown frame. It must be called for every frame. */
+  see(controller: Controller): readonly Overwrite[] {
+    const { run, frame } = controller.shown;
+    if (run !== this.#before?.run) {
+      this.reset();
+    }
+    if (!run || !frame) {
+      return [];
+    }
+    const nowMs = run.clock.nowMs();
+    const before = this.#before?.view;
+    const hasEvents = frame.view.events !== before?.events;
+    const { isRunning } = controller.pace;
+    this.#before = { run, view: frame.view };
+    // A paused picture keeps its words until the next step.
+    if (isRunning || hasEvents) {
+      this.#shown = this.#shown.filter(({ untilMs }) => nowMs < untilMs);
+    }
+    for (const overwrite of hasEvents ? newIn(frame, before, controller.speed) : []) {
+      const others = this.#shown.filter(({ replica }) => replica !== overwrite.replica);
+      this.#shown = [...others, { ...overwrite, untilMs: nowMs + SHOWN_MS }];
+    }
+    // No frame is drawn while nothing moves, so the end of a word asks for one.
+    const [oldest] = isRunning ? this.#shown : [];
+    this.#cancelRedraw?.();
+    this.#cancelRedraw =
+      oldest && run.clock.after(oldest.untilMs - nowMs, () => controller.redraw());
+    return this.#shown;
+  }
+}
+
+/** Returns the overwrites since the view `before`. After a jump, returns those that playing would still show. */
+function newIn({ recent, nowUs }: Frame, before: View | undefined, speed: number): Overwrite[] {
+  const sinceUs = Math.max(STORY_US, before ? 0 : nowUs - lifeUs("truncated", speed));
+  return recent.flatMap(({ event, at_us, what }) => {
+    if (!("log_truncated" in what) || at_us <= sinceUs || event <= (before?.events ?? 0)) {
+      return [];
+    }
+    const { replica, last_index: kept } = what.log_truncated;
+    // The notice does not say where the log ended.
+    const last = Math.max(kept + 1, before?.replicas[replica - 1]?.log.last_index ?? 0);
+    return { replica, first: kept + 1, last };
+  });
+}

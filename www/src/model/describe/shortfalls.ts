@@ -1,0 +1,36 @@
+/** Finds the replicas that lack a majority because of cut links. */
+import type { View } from "../../../pkg/raftarium.js";
+import { reachesMajority } from "../../base/text/waiting.js";
+import { configurationOf, standingIn, talliesOf } from "../../base/wasm/membership.js";
+import { islandsOf } from "../../picture/paint/world/partitions.js";
+import type { Shortfall } from "../../picture/scene/scene.js";
+import type { DetailCache } from "../core/world/detail-cache.js";
+
+/** Returns each replica's shortfall, in the order of their IDs. The list is empty while no link is cut. */
+export function shortfallsOf(view: View, details: DetailCache): (Shortfall | undefined)[] {
+  if (view.cuts.length === 0) {
+    return [];
+  }
+  // A busy cluster has events in every frame, but these inputs rarely change.
+  const members = view.replicas.map(({ status, membership }) => [status, membership]);
+  const stamp = JSON.stringify([view.cuts, view.leader, members]);
+  return details.kept("shortfalls", stamp, () => findShortfalls(view));
+}
+
+function findShortfalls(view: View): (Shortfall | undefined)[] {
+  const sides = islandsOf(view.replicas.length, view.cuts);
+  const newest = configurationOf(view);
+  // A clogged link only delays its messages.
+  const cut = { ...view, clogs: [] };
+  const healed = { ...cut, cuts: [] };
+  return view.replicas.map((replica) => {
+    const { id, status, membership } = replica;
+    const takesPart = status === "running" && standingIn(newest, id) !== "outsider";
+    if (!takesPart || reachesMajority(cut, replica) || !reachesMajority(healed, replica)) {
+      return undefined;
+    }
+    const side = sides.find((ids) => ids.includes(id)) ?? [];
+    const isMinority = talliesOf(membership, side).some(({ count, needed }) => count < needed);
+    return isMinority ? "cut_off" : "no_majority";
+  });
+}

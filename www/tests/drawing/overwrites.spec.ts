@@ -1,0 +1,109 @@
+/** An overwritten entry says so for three seconds of the reader's time, at any speed and in every layout. */
+import words from "../../../src/text/en/stage.json" with { type: "json" };
+import { say } from "../../src/base/text/say.js";
+import { Overwrites } from "../../src/model/describe/overwrites.js";
+import type { Overwrite } from "../../src/picture/scene/scene.js";
+import { call, expect, goTo, openPage } from "../cluster.js";
+import { after, sceneIn } from "../geometry/partitions.js";
+import { ARRANGEMENTS, expectNoFaults, inEverySize } from "../geometry/pictures.js";
+import { type Laboratory, test } from "../laboratory/model.js";
+import { textsOf } from "../looks.js";
+
+/** Leaves two puts at a leader that is cut off, and heals. Returns that leader, and what each frame shows. */
+function healStaleLeader(lab: Laboratory) {
+  lab.open({ replicas: 5, seed: 1, workload: { clients: 1, operations_per_second: 0 } }, 1_000_000);
+  const stale = lab.view.leader ?? 0;
+  lab.apply({ isolate: { replica: stale } });
+  for (const client of [1, 2]) {
+    const operation = { put: { key: "x", value: `${client}` } };
+    lab.apply({ mislead: { client, replica: stale } });
+    lab.apply({ request: { client, operation } });
+  }
+  lab.goTo(3_000_000);
+  const { controller } = lab;
+  const overwrites = new Overwrites();
+  const frames: { ms: number; shown: readonly Overwrite[] }[] = [];
+  controller.observe({
+    moved: () => overwrites.reset(),
+    drawFrame: () =>
+      frames.push({ ms: controller.platform.nowMs(), shown: overwrites.see(controller) }),
+  });
+  lab.apply({ rejoin: { replica: stale } });
+  return { stale, frames, shownNow: () => frames.at(-1)?.shown ?? [] };
+}
+
+for (const speed of [1 / 100, 1 / 10, 1, 100]) {
+  test(`at ${speed}×, overwritten entries are named for three seconds`, ({ lab }) => {
+    const { stale, frames, shownNow } = healStaleLeader(lab);
+    lab.controller.speed = speed;
+    lab.controller.play();
+    for (let frame = 0; frame < 600 && shownNow().length === 0; frame += 1) {
+      lab.drawFrame();
+    }
+    expect(shownNow()).toMatchObject([{ replica: stale, first: 2, last: 3 }]);
+    const sinceMs = frames.at(-1)?.ms ?? 0;
+    lab.playUntil(() => shownNow().length === 0);
+    expect(frames.find(({ ms, shown }) => ms > sinceMs && !shown[0])?.ms).toBe(sinceMs + 3000);
+  });
+}
+
+test("the word stays while paused, and belongs to its moment after a seek", ({ lab }) => {
+  const { shownNow } = healStaleLeader(lab);
+  lab.controller.speed = 1 / 10;
+  lab.playUntil(() => shownNow().length > 0);
+  const us = lab.view.now_us;
+  lab.controller.redraw();
+  lab.drawFrame(10_000);
+  expect(shownNow()).toHaveLength(1);
+  const counts = [us - 100_000, us, us + 1_000_000].map((moment) => {
+    lab.goTo(moment);
+    return shownNow().length;
+  });
+  expect(counts).toEqual([0, 1, 0]);
+});
+
+test("every layout names an overwritten entry, on its cell if it has one", () => {
+  const world = after(5);
+  const regions = {
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+    client: 0,
+    names: [],
+    distances: [],
+  };
+  const scene = { ...sceneIn(world), regions, overwrites: [{ replica: 2, first: 3, last: 3 }] };
+  world.free();
+  const pictures = (["ring", "rows", "disk", "regions", "logs alone"] as const).flatMap((name) =>
+    inEverySize(name, ARRANGEMENTS[name], scene),
+  );
+  expectNoFaults(pictures, ({ grid, texts }) => {
+    const cell = grid?.cell(2, 3);
+    const wanted = cell ? words.replaced : say(words.entry_replaced, { index: 3 });
+    const tag = texts.find(({ mark }) => mark.text === wanted)?.mark;
+    const isOnCell = !cell || (tag && tag.x > cell.x && tag.x < cell.x + cell.w);
+    return tag && isOnCell ? [] : [`“${wanted}” is missing or misplaced`];
+  });
+});
+
+test("the stage says “cut off” and “replaced”", async ({ sharedPage: page }) => {
+  const cluster = await openPage(page);
+  await call(cluster, (element) => element.open({ replicas: 5, seed: 1 }));
+  await goTo(cluster, 1_000_000);
+  const stale = await call(cluster, (element) => {
+    const replica = element.simulation?.view().leader ?? 0;
+    element.apply({ isolate: { replica } });
+    element.apply({ mislead: { client: 1, replica } });
+    element.apply({ request: { operation: { put: { key: "x", value: "1" } } } });
+    return replica;
+  });
+  await goTo(cluster, 3_000_000);
+  await expect(cluster.locator(`[data-subject="replica ${stale}"]`)).toHaveAccessibleName(
+    new RegExp(words.cut_off),
+  );
+  expect(await textsOf(cluster, "front")).toContain(words.cut_off);
+  await call(cluster, (element) => element.apply({ heal_all: {} }));
+  await goTo(cluster, 3_200_000);
+  await expect.poll(() => textsOf(cluster, "front")).toContain(words.replaced);
+});
