@@ -19,12 +19,12 @@ import { DEFAULT_STYLE } from "../style.js";
  * further height would shrink again in a wider window.
  */
 export const FULL_HEIGHT = DEFAULT_STYLE.fullSize.height - MARGIN;
-const CELL_MAX = 42;
+const CELL_MAX = 41;
 /** The height of the line with a row's name and role. It takes only room that the cells cannot use. */
-const CAPTION = 21;
+const CAPTION = 20;
 const TITLE = 20;
 /** The room between two rows of cells. The larger one holds the marks of an inspected replica. */
-const ROW_GAP = { small: 4, captioned: 5, large: 8, from: 32 };
+const ROW_GAP = { small: 4, captioned: 7, large: 8, from: 32 };
 const ROW = { least: 21, good: 27, roomy: 46, full: CELL_MAX + ROW_GAP.large, most: 78 };
 const LABEL = { narrow: 42, wide: 56, from: 480, shared: 104 };
 /** A large cluster's rows show its leader, the replicas that keep up, and some that do not. */
@@ -133,7 +133,7 @@ function planLogs(rect: Rect, count: number): LogsPlan {
   const air = logs.rowHeight - CAPTION - cellHeight - ROW_GAP.captioned;
   return withFooter({
     ...logs,
-    cellTop: CAPTION + 1 + Math.floor(air / 2),
+    cellTop: CAPTION + Math.ceil(air / 2),
     cellHeight,
     label: "above",
     labelWidth: 0,

@@ -6,7 +6,7 @@ import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import type { Overwrite } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
-import { boxAround, clamp, type Rect } from "../layout.js";
+import { boxAround, clamp, orderOf, type Rect } from "../layout.js";
 import { drawTag, measureTag } from "../marks/tags.js";
 
 /** The size of the letters, as shares of a cell's height and width. */
@@ -50,13 +50,17 @@ function drawOverwrite(
   const { r, halfWidth } = tag;
   const roomAbove = layout.logs ? layout.logs.rowHeight - h : Number.POSITIVE_INFINITY;
   // A tag on another cell would seem to name that one, so between close rows it moves onto its own.
-  const top = y - clamp(0, roomAbove, 2 * r - OVERLAP);
+  const outside = h < 3 * r ? r - h / 2 : clamp(0, roomAbove, 2 * r - OVERLAP);
+  // The sentence about a split may stand above the row.
+  const upper = orderOf(layout)[orderOf(layout).indexOf(replica) - 1];
+  const isBelow =
+    layout.kind === "rows" && scene.cuts.some(({ from, to }) => from === upper && to === replica);
   if (cells) {
     brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
   }
   const middle = {
     x: clamp(halfWidth, x + w / 2, layout.width - halfWidth),
-    y: h < 3 * r ? y + h / 2 : Math.max(0, top) + r,
+    y: isBelow ? y + h + outside - r : Math.max(0, y - outside) + r,
   };
   drawTag(brush, { ...tag, ...middle }, danger);
 }
