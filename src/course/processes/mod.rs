@@ -359,6 +359,7 @@ impl Simulator {
             if lost.is_none() {
                 self.commands.push(Command::Send(to, text.to_owned()));
                 receipts.push(Receipt {
+                    from,
                     node: to,
                     at_us: self.now_us,
                     message,
@@ -368,7 +369,9 @@ impl Simulator {
             }
         }
         let is_from_leader = self.claims.leads_since_us(from).is_some();
-        let puts = self.values.follow(text, &receipts, is_from_leader);
+        let puts = self
+            .values
+            .follow(text, &receipts, is_from_leader, self.now_us);
         self.follow_requests(from, datagram, text, &puts, first_message);
     }
 

@@ -1,5 +1,6 @@
 //! Tests the course's rules, with closures as replicas and a simulated clock.
 
+mod copies;
 mod pairs;
 mod requests;
 

@@ -8,6 +8,7 @@ use std::hash::{DefaultHasher, Hasher};
 
 use super::Simulator;
 use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Length, Names, Seconds};
+use crate::judge::inferred;
 
 /// The length of a key and of a value.
 pub(super) const DIGITS: usize = 32;
@@ -21,6 +22,8 @@ pub(super) struct Values {
     trails: Vec<Trail>,
     /// The hashes of the fields that are long enough to hide a value, from the datagrams that show none.
     long_fields: BTreeSet<u64>,
+    /// The time at which each long field first appeared, in order.
+    long_fields_us: Vec<u64>,
 }
 
 #[derive(Default)]
@@ -28,17 +31,20 @@ struct Trail {
     /// The index of the latest request that puts the value.
     put: usize,
     is_sent: bool,
+    /// The time at which a leader first sent the value.
+    replicated_us: Option<u64>,
     /// The number of long fields that are older than the value, and so can't hide it.
     older_fields: usize,
     /// The replicas that got the value from a leader.
     followers: BTreeSet<usize>,
-    /// The first datagram in which each replica got the value from another.
-    receipts: BTreeMap<usize, Receipt>,
+    /// The first datagram in which each replica got the value from each other, in the order of their arrival.
+    receipts: Vec<Receipt>,
 }
 
 /// The arrival of a datagram at a replica.
 #[derive(Clone, Copy)]
 pub(super) struct Receipt {
+    pub(super) from: usize,
     pub(super) node: usize,
     pub(super) at_us: u64,
     /// The index of the message in the run, if it was recorded.
@@ -70,6 +76,7 @@ impl Values {
         text: &str,
         receipts: &[Receipt],
         is_from_leader: bool,
+        now_us: u64,
     ) -> Vec<usize> {
         let mut puts = Vec::new();
         let words = text
@@ -81,9 +88,15 @@ impl Values {
             };
             let trail = &mut self.trails[place];
             trail.is_sent = true;
+            if is_from_leader {
+                trail.replicated_us.get_or_insert(now_us);
+            }
             puts.push(trail.put);
             for &receipt in receipts {
-                trail.receipts.entry(receipt.node).or_insert(receipt);
+                let is_same = |it: &Receipt| (it.from, it.node) == (receipt.from, receipt.node);
+                if !trail.receipts.iter().any(is_same) {
+                    trail.receipts.push(receipt);
+                }
                 if is_from_leader {
                     trail.followers.insert(receipt.node);
                 }
@@ -97,7 +110,9 @@ impl Values {
             for field in text.split('"').filter(|part| is_long(part)) {
                 let mut hasher = DefaultHasher::new();
                 hasher.write(field.as_bytes());
-                self.long_fields.insert(hasher.finish());
+                if self.long_fields.insert(hasher.finish()) {
+                    self.long_fields_us.push(now_us);
+                }
             }
         }
         puts
@@ -117,6 +132,20 @@ impl Values {
             && !is_in_entry(trail)
             && in_entries * 2 <= self.trails.len()
     }
+
+    /// True if a field may have hidden the value at this time, although the value may show later, as in a snapshot.
+    fn may_have_hidden(&self, trail: &Trail, at_us: u64) -> bool {
+        let field_us = self.long_fields_us.get(trail.older_fields);
+        field_us.is_some_and(|&field_us| field_us <= at_us)
+            && trail.replicated_us.is_none_or(|sent_us| sent_us > at_us)
+    }
+}
+
+impl Trail {
+    fn receipts_until(&self, until_us: u64) -> impl Iterator<Item = &Receipt> {
+        let receipts = self.receipts.iter();
+        receipts.take_while(move |receipt| receipt.at_us <= until_us)
+    }
 }
 
 impl Explanation {
@@ -135,65 +164,99 @@ impl Simulator {
         let (leader, acknowledged_us) = operation.answered_by.zip(operation.ended_us)?;
         let value = self.requests.all[put].value.as_ref()?;
         let trail = &values.trails[values.places[value.as_bytes()]];
-        let (node, all) = (self.ids[by].clone(), self.lives.len());
-        let holders_at = |until_us| -> Names {
-            let has_it = |&node: &usize| {
-                node == leader
-                    || trail
-                        .receipts
-                        .get(&node)
-                        .is_some_and(|receipt| receipt.at_us <= until_us)
-            };
-            (0..all)
-                .filter(has_it)
-                .map(|node| &*self.ids[node])
-                .collect()
-        };
-        let holders = holders_at(acknowledged_us);
         let answer = self.requests.all[put].journey.answer;
         let ok = answer.map(|message| Citation {
             message,
             node: leader,
         });
-        // An early `ok` explains nothing if the value reached this replica after all, so the order matters.
-        Some(if by == leader {
-            Explanation::of(
-                CourseClue::AcknowledgedItself { node },
-                ok,
-                &[Cause::PutNotApplied],
-            )
-        } else if values.may_hide(value) {
+        let is_encoded = values.may_hide(value);
+        let is_any_sent = values.trails.iter().any(|trail| trail.is_sent);
+        let is_visible =
+            is_any_sent && !is_encoded && !values.may_have_hidden(trail, acknowledged_us);
+        let early = if is_visible {
+            self.early_ok(trail, leader, acknowledged_us, ok)
+        } else {
+            None
+        };
+        let node = self.ids[by].clone();
+        let receipt = trail.receipts.iter().find(|receipt| receipt.node == by);
+        let rest = if by == leader {
+            let clue = CourseClue::AcknowledgedItself { node };
+            Explanation::of(clue, ok, &[Cause::PutNotApplied])
+        } else if is_encoded {
             Explanation::of(CourseClue::ValuesEncoded, None, &[])
-        } else if values.trails.iter().all(|trail| !trail.is_sent) {
+        } else if !is_any_sent {
             Explanation::of(CourseClue::NoValueSent, ok, &[Cause::ValuesNotSent])
         } else if !trail.is_sent {
             Explanation::of(CourseClue::ValueNotSent, ok, &[Cause::AnswersEarly])
-        } else if let Some(&Receipt { at_us, message, .. }) = trail.receipts.get(&by) {
+        } else if let Some(&Receipt { at_us, message, .. }) = receipt {
             let (at, before) = (Seconds(at_us), Length(self.now_us - at_us));
             let causes = self.why_unapplied(by, leader, acknowledged_us.max(at_us));
             let citation = message.map(|message| Citation { message, node: by });
             Explanation::of(CourseClue::Received { node, at, before }, citation, causes)
         } else {
-            let clue = CourseClue::NeverReceived {
-                node,
-                holders: holders_at(self.now_us),
+            let holders = self.names(&self.holders(trail, leader, self.now_us));
+            // The causes of `why_answering` assume that a majority had the value.
+            let causes = match early {
+                Some(_) => &[],
+                None => self.why_answering(by, acknowledged_us),
             };
-            if holders.0.len() * 2 > all {
-                return Some(Explanation::of(
-                    clue,
-                    None,
-                    self.why_answering(by, acknowledged_us),
-                ));
+            Explanation::of(CourseClue::NeverReceived { node, holders }, None, causes)
+        };
+        // The other causes remain, because a replica that answers early may also fail to apply entries.
+        let mut explanation = early.unwrap_or_default();
+        explanation.clues.extend(rest.clues);
+        explanation.causes.extend(rest.causes);
+        explanation.causes.dedup();
+        Some(explanation)
+    }
+
+    /// Returns the evidence that no majority had the value when `leader` acknowledged its put, if that is so.
+    fn early_ok(
+        &self,
+        trail: &Trail,
+        leader: usize,
+        acknowledged_us: u64,
+        ok: Option<Citation>,
+    ) -> Option<Explanation> {
+        let holders = self.holders(trail, leader, acknowledged_us);
+        let all = self.lives.len();
+        if holders.len() * 2 > all {
+            return None;
+        }
+        let clue = CourseClue::AcknowledgedEarly {
+            node: self.ids[leader].clone(),
+            holders: self.names(&holders),
+            all,
+        };
+        let mut explanation = Explanation::of(clue, ok, &[Cause::AnswersEarly]);
+        let receivers = trail.receipts_until(acknowledged_us).map(|it| it.node);
+        let rejecters: BTreeSet<usize> = receivers.filter(|node| !holders.contains(node)).collect();
+        if !rejecters.is_empty() {
+            let nodes = self.names(&rejecters);
+            let clue = Clue::Course(CourseClue::Rejected { nodes }, None);
+            explanation.clues.push(clue);
+        }
+        Some(explanation)
+    }
+
+    /// Returns the replicas that had the value by this time: the one that took its put, those that sent it, and those
+    /// that got it and did not reject it.
+    fn holders(&self, trail: &Trail, leader: usize, until_us: u64) -> BTreeSet<usize> {
+        let run = &self.recorder.run;
+        let mut holders = BTreeSet::from([leader]);
+        for receipt in trail.receipts_until(until_us) {
+            holders.insert(receipt.from);
+            let message = receipt.message.map(|place| &run.messages[place]);
+            if !message.is_some_and(|message| inferred::is_rejected(run, message, until_us)) {
+                holders.insert(receipt.node);
             }
-            let node = self.ids[leader].clone();
-            Explanation {
-                clues: vec![
-                    Clue::Course(CourseClue::AcknowledgedEarly { node, holders, all }, ok),
-                    Clue::Course(clue, None),
-                ],
-                causes: vec![Cause::AnswersEarly],
-            }
-        })
+        }
+        holders
+    }
+
+    fn names(&self, nodes: &BTreeSet<usize>) -> Names {
+        nodes.iter().map(|&node| &*self.ids[node]).collect()
     }
 
     /// Returns the causes for a replica that has had an acknowledged value since this time, and did not use it.

@@ -23,6 +23,10 @@ impl fmt::Display for CourseClue {
                 "{node} acknowledged the put when only {holders} had its value, which is no \
                  majority of {all}."
             ),
+            Self::Rejected { nodes } => write!(
+                out,
+                "{nodes} had got a message with the value, but did not accept it."
+            ),
             Self::AcknowledgedItself { node } => {
                 write!(out, "{node} had acknowledged that put itself.")
             }

@@ -10,6 +10,7 @@ mod names;
 mod outage;
 #[cfg(test)]
 mod outage_tests;
+mod rejections;
 mod rivals;
 mod roles;
 mod rpc;
@@ -17,6 +18,7 @@ mod rpc;
 mod tests;
 
 pub use outage::{Diagnosis, Unrest, diagnose, explain, unrest, with_majority_us};
+pub use rejections::is_rejected;
 pub use rivals::{Rival, rivals};
 pub use roles::Evidence;
 use roles::Named;

@@ -18,6 +18,9 @@ pub enum CourseClue {
         holders: Names,
         all: usize,
     },
+    Rejected {
+        nodes: Names,
+    },
     AcknowledgedItself {
         node: String,
     },
