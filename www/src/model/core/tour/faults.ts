@@ -58,13 +58,20 @@ const QUIET_TIMEOUTS = 3;
 /** A winner is awaited for this many more. None may come, if only an outdated replica reaches a majority. */
 const ELECTION_TIMEOUTS = 7;
 
-/** These states already say why no election follows. */
-const REASONS: readonly Availability["kind"][] = [
-  "keeps_majority",
-  "no_majority",
-  "unheard",
-  "stalemate",
-];
+/** True for the states that already say why no election follows. */
+const IS_REASON: Record<Availability["kind"], boolean> = {
+  keeps_majority: true,
+  no_majority: true,
+  unheard: true,
+  stalemate: true,
+  futile: true,
+  has_majority: false,
+  lacks_majority: false,
+  reaches: false,
+  loses: false,
+  electing: false,
+  needs_election: false,
+};
 
 export function hasConsequences(action: Action | undefined): boolean {
   return action !== undefined && [...FAULTS, ...COMMANDS].includes(tagOf(action));
@@ -171,7 +178,7 @@ export class FaultReporter implements Reporter {
     const whole = { ...change, before: earlier?.before ?? change.before };
     this.#latest = { atUs, actions, before: whole.before };
     const availability = availabilityOf(whole, this.#repairs.noteReturns(whole, actions));
-    this.#owesReason = !REASONS.includes(availability.kind);
+    this.#owesReason = !IS_REASON[availability.kind];
     // In a large cluster, a few faults stand for a quick series of similar ones.
     const isNews = earlier || this.#series.tryAdd([availability.kind], examplesIn(change.view));
     return isNews ? [{ kind: "fault", actions, availability }] : [];
