@@ -120,6 +120,17 @@ test("a follower that has missed a put rejoins within 30 s, with one refusal and
   }
 });
 
+test("a victory does not end the story while the winner repairs a log", ({ lab }) => {
+  begin(lab);
+  lab.apply({ isolate: { replica: 4 } });
+  lab.submit(PUT);
+  lab.goTo(2_000_000);
+  after(lab, { heal_all: {} }, "elected");
+  const shown = () => lab.controller.state.line?.fact?.kind;
+  lab.playUntil(() => shown() !== "elected");
+  expect(shown()).toBe("mismatch");
+});
+
 test("a faster speed misses no vote, although the ballots are no longer slow when it arrives", ({
   lab,
 }) => {

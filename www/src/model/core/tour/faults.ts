@@ -112,6 +112,10 @@ export class FaultReporter implements Reporter {
     return this.#owesReason || this.#wasAwaiting;
   }
 
+  get isRepairing(): boolean {
+    return this.#repairs.isUnderWay;
+  }
+
   report(change: Change): Fact[] {
     const { world, before, view, notices, flight } = change;
     const { timing, candidates_catch_up } = this.#scenario;

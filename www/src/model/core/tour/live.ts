@@ -220,7 +220,8 @@ export class LiveTour implements Flow {
       pacer.isUpToDate &&
       this.#captions?.isOver !== false &&
       this.#faults?.isOver !== false;
-    const hasEnded = isFree && pacer.fact && KINDS[pacer.fact.kind].endsStory;
+    const hasEnded =
+      isFree && !this.#faults?.isRepairing && pacer.fact && KINDS[pacer.fact.kind].endsStory;
     this.waits = !this.isDormant && !pacer.isIdle && !hasEnded;
     if (pacer.fact && pacer.fact !== fact) {
       this.#spokeUs = view.now_us;

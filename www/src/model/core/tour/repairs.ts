@@ -19,6 +19,8 @@ const REPLACEMENTS_MAX = 2;
 
 export class Repairs {
   followedMessages: readonly MessageInFlight[] = [];
+  /** True while a leader has a returned replica to repair. */
+  isUnderWay = false;
   #mentions = new Mentions();
   /** The replicas that have returned and not caught up yet, each as it was before. */
   readonly #returned = new Map<number, ReplicaView>();
@@ -70,6 +72,7 @@ export class Repairs {
     const facts = notices.flatMap((notice) => this.#logChange(notice, change));
     const [leader] = leadersIn(view);
     this.followedMessages = [];
+    this.isUnderWay = false;
     if (!leader) {
       return facts;
     }
@@ -88,6 +91,7 @@ export class Repairs {
     if (awaited.every((replica) => this.#hasCaughtUp(replica, leader, change))) {
       return [...facts, ...this.#arrivals(awaited, leader)];
     }
+    this.isUnderWay = true;
     // The messages of a deposed leader, and their rejections, repair nothing.
     this.followedMessages = flight.filter(
       ({ from, to, kind, term, held }) =>
