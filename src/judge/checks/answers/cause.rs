@@ -24,18 +24,18 @@ pub(super) struct Diagnosis<'a> {
     pub(super) copy: Option<(&'a Message, Text)>,
     pub(super) hints: Vec<Text>,
     pub(super) clue: Option<Clue>,
-    pub(super) causes: &'static [Cause],
+    pub(super) causes: Vec<Cause>,
 }
 
 impl<'a> Diagnosis<'a> {
-    pub(super) fn new(causes: &'static [Cause], fault: Option<&'a Fault>) -> Self {
+    pub(super) fn new(causes: &[Cause], fault: Option<&'a Fault>) -> Self {
         Self {
             anomaly: None,
             fault,
             copy: None,
             hints: Vec::new(),
             clue: None,
-            causes,
+            causes: causes.into(),
         }
     }
 }

@@ -2,14 +2,14 @@
 //! distinguish a stale read from a lost write, the advice names both.
 
 use raftarium_history::Operation;
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::cause::Diagnosis;
 use super::end_us;
 use super::leaders::{Change, Leaders, Position, hedged};
 use super::oversight::{Conclusion, Oversight};
 use super::trace::Delivery;
-use crate::data::failure::{Anomaly, Cause, Loss, Server};
+use crate::data::failure::{Anomaly, CAUSES_MAX, Cause, Loss, Server};
 use crate::data::run::{Fault, FaultKind, Run};
 
 impl<'a> Oversight<'a> {
@@ -54,11 +54,27 @@ impl<'a> Oversight<'a> {
         );
         if let Some(rivals) = leaders.rivals(from_us, until_us).filter(|_| !is_stale) {
             diagnosis.hints.push(rivals);
-            diagnosis.causes = &[Cause::VotesTwice, Cause::VotesMiscounted, Cause::Unsaved];
+            diagnosis.causes = vec![Cause::VotesTwice, Cause::VotesMiscounted, Cause::Unsaved];
             diagnosis.fault = diagnosis.fault.or(nearest);
             return diagnosis;
         }
         diagnosis.hints.extend(self.observations(run, conclusion));
+        // A replica may hear from a majority that lacks the value, for example because it has rejected the entry.
+        if let Some(holders) = &self.minority
+            && matches!(conclusion, Conclusion::Lost | Conclusion::Undecided)
+        {
+            let holders = holders.iter().map(|&node| run.name(node));
+            let fact = sentence!(
+                acknowledged_with_minority,
+                node = run.name(old),
+                value = format!("{:#}", self.value),
+                holders = Text::list(Join::And, holders),
+                all = run.nodes.len()
+            );
+            diagnosis.hints.insert(0, fact);
+            diagnosis.causes.insert(0, Cause::AnswersWithoutMajority);
+            diagnosis.causes.truncate(CAUSES_MAX);
+        }
         let is_about_change = !matches!(
             conclusion,
             Conclusion::StaleReplica | Conclusion::OldLeaderCommits
@@ -79,7 +95,7 @@ impl<'a> Oversight<'a> {
             let fact = sentence!(replaced_before_write, node = run.name(old));
             diagnosis.hints.push(hedged(state, &fact));
             if matches!(conclusion, Conclusion::Lost | Conclusion::Unreplicated) {
-                diagnosis.causes = &[
+                diagnosis.causes = vec![
                     Cause::AnswersByIndex,
                     Cause::FollowerCommit,
                     Cause::LogRules,

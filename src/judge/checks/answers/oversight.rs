@@ -4,6 +4,8 @@
 //! answers without it. In a *lost write*, the replica that speaks for the cluster no longer has it, and no way of
 //! reading would help. Where the evidence does not decide, the cause is undecided.
 
+use std::collections::BTreeSet;
+
 use raftarium_history::{Record, Value};
 
 use super::leaders::{Leaders, Position};
@@ -40,6 +42,8 @@ pub(super) struct Oversight<'a> {
     pub(super) later_write: Option<&'a Operation>,
     /// The evidence on whether the write reached the replica that served the wrong answer.
     pub(super) delivery: Delivery,
+    /// The replicas that had the value when its write was acknowledged, if the messages show that they were no majority.
+    pub(super) minority: Option<BTreeSet<usize>>,
 }
 
 /// A later operation that saw the overlooked value again.
@@ -140,7 +144,16 @@ impl<'a> Case<'a> {
                 let (from_us, until_us) = (self.shown(write).called_us, end_us(wrong));
                 trace::delivery(run, &format!("{value:#}"), service.node, from_us, until_us)
             });
+        let is_traced = earlier_service.has_majority.is_some();
+        let minority = if is_traced && source.is_some() && written(earlier).is_some() {
+            let write = self.shown(earlier);
+            trace::holders(run, &format!("{value:#}"), write.called_us, end_us(write))
+                .filter(|holders| 2 * holders.len() <= run.nodes.len())
+        } else {
+            None
+        };
         Some(Oversight {
+            minority,
             wrong,
             earlier: self.shown(earlier),
             value,

@@ -79,7 +79,7 @@ impl Case<'_> {
                 .into_iter()
                 .chain(diagnosis.hints.into_iter().map(Clue::Fact))
                 .collect(),
-            causes: diagnosis.causes.to_vec(),
+            causes: diagnosis.causes,
             ..Failure::of(Kind::Linearizability, symptom)
         }
     }

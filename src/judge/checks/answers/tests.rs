@@ -288,6 +288,36 @@ fn a_write_that_was_acknowledged_alone_points_to_the_commit_rule() {
 }
 
 #[test]
+fn a_write_that_the_majority_rejected_or_got_late_was_acknowledged_early() {
+    let verdict = |change: fn(&mut Message)| {
+        let mut script = Script::new(Way::Log);
+        for message in &mut script.run.messages {
+            if message.kind == "appended" {
+                message.kind = "append_reply".into();
+                message.text = r#"{"success": true}"#.into();
+            }
+            if message.sent_us > 100_000 && message.from.max(message.to) < CLIENT {
+                change(message);
+            }
+        }
+        // An exchange of heartbeats shows a majority, but makes no copy.
+        script.send(101, (0, 1), "beat", "term");
+        script.send(102, (1, 0), "beat_reply", "term");
+        script.read(1_000, (1, 1), 1001, Way::Log).verdict()
+    };
+    let (accepted, _) = verdict(|_| {});
+    assert_eq!(accepted.causes, [Cause::LogRules, Cause::Apply]);
+    for (failure, advice) in [
+        verdict(|message| message.text = message.text.replace("true", "false")),
+        verdict(|message| message.arrived_us = Some(900_000)),
+    ] {
+        assert_says(&failure.hints()[0], "when only n1 had it");
+        assert_eq!(failure.causes[0], Cause::AnswersWithoutMajority, "{advice}");
+        assert_eq!(failure.causes[1..], accepted.causes);
+    }
+}
+
+#[test]
 fn a_forwarded_write_that_arrives_twice_is_blamed_on_the_judge_or_on_its_sender() {
     for (is_copy, title) in [
         (

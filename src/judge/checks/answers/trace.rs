@@ -1,5 +1,8 @@
 //! Follows a client's request through the messages of a run, whatever the replicas call their messages.
 
+use std::collections::BTreeSet;
+
+use crate::checks::inferred::is_rejected;
 use crate::data::run::{Message, Operation, Run};
 
 /// Words in the type of a message that wraps a client's request for another replica.
@@ -148,15 +151,7 @@ pub(super) fn delivery(
                 .any(|kind| message.kind.starts_with(kind))
     };
     let messages = sent_during(run, from_us, until_us).iter().filter(is_rafts);
-    let has_value = |message: &&Message| {
-        let mut pairs = words(&message.text).zip(words(&message.text).skip(1));
-        pairs.any(|(before, word)| {
-            word == value
-                && !COUNTER_WORDS
-                    .iter()
-                    .any(|end| before.to_lowercase().ends_with(end))
-        })
-    };
+    let has_value = |message: &&Message| has_value(message, value);
     let arrival = |message: &Message| {
         message
             .arrived_us
@@ -175,6 +170,44 @@ pub(super) fn delivery(
         None if arrived.any(hides_values) => Delivery::Unknown,
         None => Delivery::Never,
     }
+}
+
+/// Returns the replicas that had `value` by `until_us`: its senders, and the receivers that did not reject it. Returns
+/// `None` if the messages may hide the value.
+pub(super) fn holders(
+    run: &Run,
+    value: &str,
+    from_us: u64,
+    until_us: u64,
+) -> Option<BTreeSet<usize>> {
+    let replicas = run.nodes.len();
+    if (0..replicas).any(|node| delivery(run, value, node, from_us, until_us) == Delivery::Unknown)
+    {
+        return None;
+    }
+    let mut holders = BTreeSet::new();
+    for message in sent_during(run, from_us, until_us) {
+        if message.from.max(message.to) >= replicas || !has_value(message, value) {
+            continue;
+        }
+        holders.insert(message.from);
+        let has_arrived = message.arrived_us.is_some_and(|at_us| at_us <= until_us);
+        if has_arrived && !is_rejected(run, message, until_us) {
+            holders.insert(message.to);
+        }
+    }
+    Some(holders)
+}
+
+/// True if a message has this value, in a field that is no counter.
+fn has_value(message: &Message, value: &str) -> bool {
+    let mut pairs = words(&message.text).zip(words(&message.text).skip(1));
+    pairs.any(|(before, word)| {
+        word == value
+            && !COUNTER_WORDS
+                .iter()
+                .any(|end| before.to_lowercase().ends_with(end))
+    })
 }
 
 /// Returns the messages that were sent from `from_us` to `until_us`, both inclusive.
