@@ -5,12 +5,8 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { say } from "../../base/text/say.js";
 import { plain } from "../../base/wasm/load.js";
-import {
-  ALL_CHAPTERS,
-  type Destination,
-  destinationIn,
-  pageIn,
-} from "../../features/guide/course/course.js";
+import { type Destination, destinationIn, pageIn } from "../../features/guide/course/course.js";
+import { ALL_CHAPTERS } from "../../features/guide/course/loading.js";
 import type { School } from "../../features/guide/course/school.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Guide } from "../../features/guide/guide.js";

@@ -8,7 +8,10 @@ import type { Brush } from "../../picture/canvas/brush.js";
 import { termPaint } from "../../picture/canvas/palette.js";
 import { CROSS, STAR } from "../../picture/paint/marks/shapes.js";
 import { FOOT, HEAD, laneY } from "./layout.js";
-import { FADED, type Picture } from "./paint.js";
+import type { Picture } from "./paint.js";
+
+/** The opacity of the marks and messages that have no causal relation to the selected event. */
+export const FADED = 0.13;
 
 /** The kinds of event that have no mark, because the message's line shows them. */
 const NO_MARK: ReadonlySet<HappeningKind> = new Set([

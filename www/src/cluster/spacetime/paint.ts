@@ -20,13 +20,12 @@ import { CROSS } from "../../picture/paint/marks/shapes.js";
 import { cutsIn, groupsOf } from "../../picture/paint/world/partitions.js";
 import type { Downsampler } from "./downsample.js";
 import { FOOT, HEAD, LABELS, type Lanes, laneY, lineOf, spotOf } from "./layout.js";
-import { drawMarks } from "./marks.js";
+import { drawMarks, FADED } from "./marks.js";
 
 /** If a tile has more events than this, only the important marks are drawn. */
 const CROWD = 160;
 /** If a tile has at least this many events, messages have no arrowheads. */
 const HEADS_MAX = 300;
-export const FADED = 0.13;
 
 export interface Picture {
   readonly trace: Trace;

@@ -16,8 +16,8 @@ import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js
 import { failureOf } from "./events.js";
 import type { Uses } from "./modules.js";
 import { Presenter } from "./presenter.js";
-import { FIRST_SCENARIO, OF_NEW_WORLD } from "./state.js";
-import { branchesNow, NO_TIME } from "./time/travel.js";
+import { FIRST_SCENARIO, NO_TIME, OF_NEW_WORLD } from "./state.js";
+import { branchesNow } from "./time/travel.js";
 import { FrameLoop } from "./world/frame-loop.js";
 import { leave, type Resident, settle } from "./world/residents.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "./world/running-world.js";

@@ -12,7 +12,7 @@ import { type OldFields, withOldFields } from "./old-state.js";
 import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
-import { NO_TIME, type TimeState } from "./time/travel.js";
+import type { TimeState } from "./time/travel.js";
 import type { Line } from "./tour/line.js";
 import type { Told } from "./tour/live.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
@@ -21,6 +21,16 @@ import type { RunningWorld, WorldSource } from "./world/running-world.js";
 export const FIRST_SCENARIO = "first-election";
 /** The scenario for labs that were written for RaftScope. Students count on its puts never being retried. */
 export const RAFTSCOPE = "raftscope";
+
+/** The timeline's state before there is a world. */
+export const NO_TIME: TimeState = {
+  branches: undefined,
+  seeking: undefined,
+  picked: undefined,
+  span: undefined,
+  markKind: "election",
+  comparison: undefined,
+};
 
 /** The arrangements of the stage. */
 export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;

@@ -1,6 +1,5 @@
 /** The types and addresses of the ten lessons and the exam. */
 import type { Goal } from "../../../../pkg/raftarium.js";
-import { Lazy } from "../../../base/loading/lazy.js";
 import type { CoursePage, Place, Topic } from "../guide-state.js";
 
 /** A file of `src/lesson/course`: a lesson, or the exam. */
@@ -125,8 +124,6 @@ export interface Stop {
 export const EXAM = 10;
 /** The number of lessons, counted from the first, that cover the essentials. */
 export const ESSENTIALS = 4;
-
-export const ALL_CHAPTERS = new Lazy(async () => (await import("./chapters.js")).CHAPTERS);
 
 /** Returns a step's name in a lesson's file, such as "8.2". Files and addresses count from 1, and the code from 0. */
 export function stepName(part: number, step: number): string {

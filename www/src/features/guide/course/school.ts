@@ -13,7 +13,6 @@ import {
   type Topic,
 } from "../guide-state.js";
 import {
-  ALL_CHAPTERS,
   type Chapter,
   type DeadEnd,
   type Destination,
@@ -23,6 +22,7 @@ import {
   type Stop,
   stepName,
 } from "./course.js";
+import { ALL_CHAPTERS } from "./loading.js";
 import {
   isSkipped,
   lastTaskIn,

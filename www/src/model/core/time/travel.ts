@@ -47,15 +47,6 @@ export interface TimeState {
   readonly comparison: ComparisonState | undefined;
 }
 
-export const NO_TIME: TimeState = {
-  branches: undefined,
-  seeking: undefined,
-  picked: undefined,
-  span: undefined,
-  markKind: "election",
-  comparison: undefined,
-};
-
 type Needs = Uses<"store" | "live" | "pace" | "actions">;
 
 export class TimeTravel {
