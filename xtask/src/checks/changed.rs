@@ -1,10 +1,12 @@
 //! `cargo xtask test changed`: finds the files that have changed, and says which kinds of input they are.
 //!
-//! The kinds are coarse, because a needless check costs only time, whereas a missing check hides a fault until CI.
+//! A needless check costs only time, whereas a missing check hides a fault until CI. So the test in `readers` compares
+//! the kinds with the paths that the sources name.
 
+use std::fs;
 use std::path::Path;
 
-use crate::process::{Failure, command, output_of};
+use crate::process::{Failure, command, output_of, root};
 
 /// A kind of file that checks read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,8 +14,22 @@ pub(super) enum Input {
     /// The Rust libraries and their texts, which are in the program and in the wasm modules.
     Libraries,
     CommandLine,
+    /// The files from which the page is built, besides the wasm modules.
     Page,
+    /// The book and the README, whose examples many tests run.
     Manual,
+    /// The page of the manual whose program also runs in WebKit.
+    LibraryGuide,
+    /// The page of the manual that `promises` compares with the npm package.
+    ElementReference,
+    /// The README's translation, whose tags a page test checks.
+    TranslatedReadme,
+    /// The documents for contributors, whose commands the tests of the program run.
+    Instructions,
+    /// The documents that no test reads.
+    Prose,
+    /// The files of the page that `cargo test` reads, and the ignored tests do not.
+    PageInNativeTests,
     Examples,
     Benchmarks,
     /// The code of native tests.
@@ -30,13 +46,16 @@ pub(super) enum Input {
     Rust,
     Go,
     Python,
+    /// Any file in `www`, for Biome.
+    Web,
 }
 
 /// The beginnings of paths, and the kinds of their files. The first match counts.
 const PLACES: &[(&str, &[Input])] = {
     use Input::{
-        Benchmarks, CommandLine, EmbedTests, Examples, Libraries, Manual, NativeTests, Page,
-        PageTestSupport, WasmTests,
+        Benchmarks, CommandLine, ElementReference, EmbedTests, Examples, Instructions, Libraries,
+        LibraryGuide, Manual, NativeTests, Page, PageInNativeTests, PageTestSupport, Prose,
+        TranslatedReadme, WasmTests,
     };
     &[
         // These files are used far from their folders.
@@ -67,8 +86,14 @@ const PLACES: &[(&str, &[Input])] = {
             "tests/commands_and_files/notes/ignored.json",
             &[EmbedTests, NativeTests],
         ),
-        ("src/README.md", &[Manual]),
-        ("tests/README.md", &[Manual]),
+        ("src/lesson/course/", &[Page, PageInNativeTests]),
+        ("src/story/examples/", &[NativeTests, Page]),
+        ("src/text/zh-Hans.md", &[Prose]),
+        ("src/README.md", &[Prose]),
+        ("tests/README.md", &[Instructions]),
+        ("docs/README.zh-Hans.md", &[TranslatedReadme]),
+        ("docs/src/library.md", &[Manual, LibraryGuide]),
+        ("docs/src/element.md", &[Manual, ElementReference]),
         // All other files have the kind of their folder.
         ("src/history/tests/", &[NativeTests]),
         ("src/import/tests/", &[NativeTests]),
@@ -89,8 +114,8 @@ const PLACES: &[(&str, &[Input])] = {
         ("benches/", &[Benchmarks]),
         ("docs/", &[Manual]),
         ("README.md", &[Manual]),
-        ("CONTRIBUTING.md", &[Manual]),
-        ("CHANGELOG.md", &[Manual]),
+        ("CONTRIBUTING.md", &[Instructions]),
+        ("CHANGELOG.md", &[Prose]),
     ]
 };
 
@@ -100,10 +125,19 @@ pub(super) fn kinds_of(path: &str) -> Option<Vec<Input>> {
     if path.ends_with("Cargo.toml") {
         return None;
     }
+    if has_sentences_only_for_the_page(path) {
+        return Some(vec![Input::Page]);
+    }
     let (_, kinds) = PLACES.iter().find(|(start, _)| path.starts_with(start))?;
     let mut kinds = kinds.to_vec();
     if kinds == [Input::PageTestSupport] && path.ends_with(".spec.ts") {
-        return Some(vec![Input::PageSpecs]);
+        kinds = vec![Input::PageSpecs];
+    }
+    if path.starts_with("www/") {
+        kinds.push(Input::Web);
+        if is_quoted_in_the_architecture(path) {
+            kinds.push(Input::PageInNativeTests);
+        }
     }
     match path.rsplit('.').next() {
         Some("rs") => kinds.push(Input::Rust),
@@ -142,10 +176,28 @@ pub(super) fn files_since(checkout: &Path, commit: &str) -> Result<Vec<String>, 
     Ok(files)
 }
 
+/// True for a file of English sentences that the build script does not give to Rust.
+fn has_sentences_only_for_the_page(path: &str) -> bool {
+    let subject = path.strip_prefix("src/text/en/");
+    let Some(subject) = subject.and_then(|name| name.strip_suffix(".json")) else {
+        return false;
+    };
+    let (subjects, _) = include_str!("../../../build.rs")
+        .split_once("const SUBJECTS")
+        .and_then(|(_, rest)| rest.split_once(';'))
+        .expect("the build script lists its subjects");
+    !subjects.contains(&format!("\"{subject}\""))
+}
+
+/// A native test checks the anchors of these quotes.
+fn is_quoted_in_the_architecture(path: &str) -> bool {
+    let page = fs::read_to_string(root().join("docs/src/architecture.md"));
+    page.is_ok_and(|page| page.contains(&format!("#include ../../{path}:")))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::process::root;
 
     #[test]
     fn each_place_exists_and_is_not_hidden_by_an_earlier_one() {

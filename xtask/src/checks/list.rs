@@ -2,8 +2,9 @@
 //! mistakes. The builds and the longest checks follow, so that no processor is idle at the end.
 
 use super::changed::Input::{
-    self, Benchmarks, Cases, CommandLine, EmbedTests, Examples, Go, Libraries, Manual, NativeTests,
-    Page, PageSpecs, PageTestSupport, Python, Rust, WasmTests,
+    self, Benchmarks, Cases, CommandLine, ElementReference, EmbedTests, Examples, Go, Instructions,
+    Libraries, LibraryGuide, Manual, NativeTests, Page, PageInNativeTests, PageSpecs,
+    PageTestSupport, Prose, Python, Rust, TranslatedReadme, WasmTests, Web,
 };
 use super::commands::{self, WITH_PANDOC_3, cargo_with};
 use super::{Check, Tier, wide, wine};
@@ -21,8 +22,16 @@ pub(super) const FOR_PINNED_RUST: &[&str] =
 const SITE: &[Input] = &[Libraries, Page];
 const SITE_TESTS: &[Input] = &[Libraries, Page, PageTestSupport, Cases];
 const WASM_TESTS: &[Input] = &[Libraries, WasmTests, Cases];
-/// The tests of the program also run the manual's commands.
-const PROGRAM_TESTS: &[Input] = &[Libraries, CommandLine, NativeTests, Examples, Manual];
+const PROGRAM_TESTS: &[Input] = &[Libraries, CommandLine, NativeTests, Examples];
+/// Some of the documents' commands need Python or real time. None that the tests run needs Go or Node.js.
+const PROGRAM_TESTS_WITH_DOCUMENTS: &[Input] = &[
+    Libraries,
+    CommandLine,
+    NativeTests,
+    Examples,
+    Manual,
+    Instructions,
+];
 const EMBEDS: &[Input] = &[
     Libraries,
     CommandLine,
@@ -100,7 +109,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "lint-page",
         about: "Biome",
-        inputs: &[Page, PageSpecs, PageTestSupport],
+        inputs: &[Web],
         needs: &[&NODE, &NPM],
         commands: commands::lint_page,
         ..USUAL
@@ -148,6 +157,8 @@ pub(super) const CHECKS: &[Check] = &[
             NativeTests,
             Examples,
             Manual,
+            Instructions,
+            PageInNativeTests,
             Benchmarks,
         ],
         after: &["golden"],
@@ -175,7 +186,15 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "page",
         about: "page tests in Chromium",
-        inputs: &[Libraries, Page, PageSpecs, PageTestSupport, Cases, Manual],
+        inputs: &[
+            Libraries,
+            Page,
+            PageSpecs,
+            PageTestSupport,
+            Cases,
+            Manual,
+            TranslatedReadme,
+        ],
         needs: &[&NODE, &CHROMIUM],
         built_by: &["site"],
         commands: commands::page,
@@ -266,7 +285,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "native-python",
         about: "native tests that need Python",
-        inputs: PROGRAM_TESTS,
+        inputs: PROGRAM_TESTS_WITH_DOCUMENTS,
         needs: &[&PYTHON],
         commands: || Ok(vec![commands::with_python()]),
         ..USUAL
@@ -274,7 +293,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "doc",
         about: "the library's documentation, without warnings",
-        inputs: &[Rust, Libraries, Manual],
+        inputs: &[Rust, Libraries],
         commands: || Ok(vec![commands::doc()]),
         ..USUAL
     },
@@ -308,7 +327,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "page-webkit",
         about: "the page's smoke test in WebKit",
-        inputs: SITE_TESTS,
+        inputs: &[Libraries, Page, PageTestSupport, Cases, LibraryGuide],
         needs: &[&NODE, &WEBKIT, &DISPLAY],
         built_by: &["site"],
         commands: commands::page_webkit,
@@ -337,7 +356,7 @@ pub(super) const CHECKS: &[Check] = &[
             Libraries,
             CommandLine,
             Page,
-            Manual,
+            ElementReference,
             NativeTests,
             EmbedTests,
         ],
@@ -355,6 +374,9 @@ pub(super) const CHECKS: &[Check] = &[
             CommandLine,
             Page,
             Manual,
+            TranslatedReadme,
+            Instructions,
+            Prose,
             Examples,
             Benchmarks,
             NativeTests,
@@ -447,7 +469,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "real-time",
         about: "native tests in real time",
-        inputs: PROGRAM_TESTS,
+        inputs: PROGRAM_TESTS_WITH_DOCUMENTS,
         is_in_real_time: true,
         commands: || Ok(vec![commands::real_time()]),
         ..USUAL
@@ -455,7 +477,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "real-time-python",
         about: "native tests in real time that need Python",
-        inputs: PROGRAM_TESTS,
+        inputs: PROGRAM_TESTS_WITH_DOCUMENTS,
         needs: &[&PYTHON],
         is_in_real_time: true,
         commands: || Ok(vec![commands::in_real_time("with_python::")]),

@@ -6,6 +6,8 @@ mod commands;
 mod list;
 mod long_lines;
 mod queue;
+#[cfg(test)]
+mod readers;
 pub(crate) mod single;
 mod totals;
 mod wide;

@@ -6,7 +6,7 @@ pub(super) fn chosen(names: &[&str]) -> Vec<&'static Check> {
     Choice::parse(names).unwrap().checks_for(&[])
 }
 
-fn chosen_by_change(file: &str) -> Vec<&'static str> {
+pub(super) fn chosen_by_change(file: &str) -> Vec<&'static str> {
     let choice = Choice::parse(&["changed"]).unwrap();
     names_of(&choice.checks_for(&[file.to_owned()]))
 }
@@ -231,7 +231,29 @@ fn a_change_chooses_the_checks_that_read_the_file() {
             "native wasm-firefox",
             "format",
         ),
-        ("docs/src/judge.md", "docs native real-time", "lint engines"),
+        (
+            "docs/src/judge.md",
+            "docs native real-time page embeds",
+            "lint doc engines native-go packages promises",
+        ),
+        ("docs/src/library.md", "native page-webkit", "page-firefox"),
+        ("docs/src/element.md", "promises", "page-webkit"),
+        (
+            "CONTRIBUTING.md",
+            "docs native real-time-python",
+            "site native-go native-node",
+        ),
+        (
+            "src/text/en/tour.json",
+            "viewer types page size embeds",
+            "golden lint-page native native-go wasm-chromium",
+        ),
+        (
+            "src/text/en/narration.json",
+            "native wasm-chromium page",
+            "lint-page",
+        ),
+        ("www/src/model/core/requests.ts", "native page", "native-go"),
     ] {
         let names = chosen_by_change(file);
         for name in runs.split(' ') {
@@ -240,6 +262,13 @@ fn a_change_chooses_the_checks_that_read_the_file() {
         for name in skips.split(' ') {
             assert!(!names.contains(&name), "{file} must not choose {name}");
         }
+    }
+}
+
+#[test]
+fn a_document_that_no_test_reads_chooses_only_the_check_of_links() {
+    for file in ["CHANGELOG.md", "src/README.md", "src/text/zh-Hans.md"] {
+        assert_eq!(chosen_by_change(file), ["docs"], "{file}");
     }
 }
 
