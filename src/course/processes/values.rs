@@ -133,6 +133,10 @@ impl Values {
             && in_entries * 2 <= self.trails.len()
     }
 
+    fn is_any_sent(&self) -> bool {
+        self.trails.iter().any(|trail| trail.is_sent)
+    }
+
     /// True if a field may have hidden the value at this time, although the value may show later, as in a snapshot.
     fn may_have_hidden(&self, trail: &Trail, at_us: u64) -> bool {
         let field_us = self.long_fields_us.get(trail.older_fields);
@@ -149,6 +153,15 @@ impl Trail {
 }
 
 impl Explanation {
+    /// Puts the evidence of an early `ok` first. The other causes remain, because a replica may have both mistakes.
+    pub(super) fn after(self, early: Option<Self>) -> Self {
+        let mut both = early.unwrap_or_default();
+        both.clues.extend(self.clues);
+        both.causes.extend(self.causes);
+        both.causes.dedup();
+        both
+    }
+
     fn of(clue: CourseClue, citation: Option<Citation>, causes: &[Cause]) -> Self {
         Self {
             clues: vec![Clue::Course(clue, citation)],
@@ -164,28 +177,16 @@ impl Simulator {
         let (leader, acknowledged_us) = operation.answered_by.zip(operation.ended_us)?;
         let value = self.requests.all[put].value.as_ref()?;
         let trail = &values.trails[values.places[value.as_bytes()]];
-        let answer = self.requests.all[put].journey.answer;
-        let ok = answer.map(|message| Citation {
-            message,
-            node: leader,
-        });
-        let is_encoded = values.may_hide(value);
-        let is_any_sent = values.trails.iter().any(|trail| trail.is_sent);
-        let is_visible =
-            is_any_sent && !is_encoded && !values.may_have_hidden(trail, acknowledged_us);
-        let early = if is_visible {
-            self.early_ok(trail, leader, acknowledged_us, ok)
-        } else {
-            None
-        };
+        let ok = self.cite_ok(put, leader);
+        let early = self.early_ok(put);
         let node = self.ids[by].clone();
         let receipt = trail.receipts.iter().find(|receipt| receipt.node == by);
         let rest = if by == leader {
             let clue = CourseClue::AcknowledgedItself { node };
             Explanation::of(clue, ok, &[Cause::PutNotApplied])
-        } else if is_encoded {
+        } else if values.may_hide(value) {
             Explanation::of(CourseClue::ValuesEncoded, None, &[])
-        } else if !is_any_sent {
+        } else if !values.is_any_sent() {
             Explanation::of(CourseClue::NoValueSent, ok, &[Cause::ValuesNotSent])
         } else if !trail.is_sent {
             Explanation::of(CourseClue::ValueNotSent, ok, &[Cause::AnswersEarly])
@@ -203,22 +204,21 @@ impl Simulator {
             };
             Explanation::of(CourseClue::NeverReceived { node, holders }, None, causes)
         };
-        // The other causes remain, because a replica that answers early may also fail to apply entries.
-        let mut explanation = early.unwrap_or_default();
-        explanation.clues.extend(rest.clues);
-        explanation.causes.extend(rest.causes);
-        explanation.causes.dedup();
-        Some(explanation)
+        Some(rest.after(early))
     }
 
-    /// Returns the evidence that no majority had the value when `leader` acknowledged its put, if that is so.
-    fn early_ok(
-        &self,
-        trail: &Trail,
-        leader: usize,
-        acknowledged_us: u64,
-        ok: Option<Citation>,
-    ) -> Option<Explanation> {
+    /// Returns the evidence that no majority had a put's value at its `ok`, if the datagrams show that.
+    pub(super) fn early_ok(&self, put: usize) -> Option<Explanation> {
+        let (values, operation) = (&self.values, &self.recorder.run.operations[put]);
+        let (leader, acknowledged_us) = operation.answered_by.zip(operation.ended_us)?;
+        let value = self.requests.all[put].value.as_ref()?;
+        let trail = &values.trails[values.places[value.as_bytes()]];
+        if !values.is_any_sent()
+            || values.may_hide(value)
+            || values.may_have_hidden(trail, acknowledged_us)
+        {
+            return None;
+        }
         let holders = self.holders(trail, leader, acknowledged_us);
         let all = self.lives.len();
         if holders.len() * 2 > all {
@@ -229,6 +229,7 @@ impl Simulator {
             holders: self.names(&holders),
             all,
         };
+        let ok = self.cite_ok(put, leader);
         let mut explanation = Explanation::of(clue, ok, &[Cause::AnswersEarly]);
         let receivers = trail.receipts_until(acknowledged_us).map(|it| it.node);
         let rejecters: BTreeSet<usize> = receivers.filter(|node| !holders.contains(node)).collect();
@@ -253,6 +254,11 @@ impl Simulator {
             }
         }
         holders
+    }
+
+    fn cite_ok(&self, put: usize, node: usize) -> Option<Citation> {
+        let message = self.requests.all[put].journey.answer?;
+        Some(Citation { message, node })
     }
 
     fn names(&self, nodes: &BTreeSet<usize>) -> Names {

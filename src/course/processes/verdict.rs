@@ -195,10 +195,16 @@ impl Simulator {
             _ => (Mismatch::Old, None),
         };
         let Explanation { clues, causes } = match cause {
-            Some(cause) => Explanation {
-                clues: Vec::new(),
-                causes: vec![cause],
-            },
+            Some(cause) => {
+                let explanation = Explanation {
+                    clues: Vec::new(),
+                    causes: vec![cause],
+                };
+                match mismatch {
+                    Mismatch::Overwritten => explanation.after(self.early_ok(put)),
+                    _ => explanation,
+                }
+            }
             None => self.follow_value(put, by).unwrap_or_default(),
         };
         let mut contradicting: Vec<usize> = source.into_iter().chain([put, get]).collect();
