@@ -18,7 +18,7 @@ pub(super) enum Input {
     Page,
     /// The book and the README, whose examples many tests run.
     Manual,
-    /// The page of the manual whose program also runs in WebKit.
+    /// The page of the manual whose program `page-webkit` also runs.
     LibraryGuide,
     /// The page of the manual that `promises` compares with the npm package.
     ElementReference,
