@@ -75,6 +75,30 @@ test("clusters that were never on screen print their linked moment and layout, a
   await expect(page.locator("[layout=rows] .sides")).toBeHidden();
 });
 
+test("an unplayed cluster prints what it is about, unless its author has said so", async ({
+  page,
+}) => {
+  const tag = (inner: string) =>
+    `<raft-cluster scenario="failover" level="steps" paused>${inner}</raft-cluster>`;
+  const crashed = await withValue(page);
+  await call(crashed, (element) => element.apply({ crash: { replica: 2 } }));
+  await goTo(crashed, 0);
+  const link = await call(crashed, ({ link }) => link ?? "");
+  const linked = `<raft-cluster link="${link}" paused></raft-cluster>`;
+  const far = '<div style="height: 200vh"></div>';
+  await rehost(page, `${tag("")}${tag("<p>Mine.</p>")}${far}${tag("\n")}${linked}`);
+  await page.emulateMedia({ media: "print" });
+  const captions = page.locator(".printout > p");
+  const title = "A value survives a crash";
+  await expect(captions).toHaveText([title, title, /R2 crashes/]);
+  await expect(captions.first()).toBeVisible();
+  await page.emulateMedia({ media: "screen" });
+  await expect(captions).toHaveCount(0);
+  await goTo(page.locator("raft-cluster").first(), 500_000);
+  await page.emulateMedia({ media: "print" });
+  await expect(captions).toHaveCount(2);
+});
+
 test("a cluster whose memory was freed prints as the reader left it", async ({ page }) => {
   const cluster = await withValue(page);
   expect((await printed(page))[0]).not.toContain("Crashed");

@@ -1,11 +1,14 @@
 /** Makes still pictures of what an element shows, for paper and for “Save picture”. */
 import { html, type LitElement, type ReactiveController } from "lit";
+import { runSummary } from "../../base/text/run-summary.js";
+import { translated } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
 import { CORE } from "../../base/wasm/load.js";
 import { COLUMN_WIDTH, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
 import type { Controller } from "../../model/core/controller.js";
 import type { StageMode } from "../../model/core/state.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { defaultTheme, type Theme } from "../../picture/canvas/palette.js";
 import { asSvgElement, type Still, themeAt } from "../../picture/canvas/still.js";
 import { clamp } from "../../picture/paint/layout.js";
@@ -61,7 +64,7 @@ export class Figure implements ReactiveController {
     return run && stillOfRun(run, state, { parts, width, height, theme: themeAt(this.#host) });
   }
 
-  #onPaper(): SVGElement | undefined {
+  #onPaper(): Node | undefined {
     const [host, stage] = [this.#host, this.#stage];
     const { session, sharing, state } = this.#controller;
     const isReplaced = host.querySelector(PICTURES) !== null;
@@ -77,14 +80,14 @@ export class Figure implements ReactiveController {
       return session.peek((run, isNew) => {
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
         const parts = (describe && stage.shown) || this.#partsIn(shown.stageMode);
-        return asSvgElement(
-          stillOfRun(this.#controller.shown.run ?? run, shown, {
-            parts,
-            describe,
-            width,
-            theme: this.#paperTheme(),
-          }),
-        );
+        const format = { parts, describe, width, theme: this.#paperTheme() };
+        const figure = new DocumentFragment();
+        figure.append(asSvgElement(stillOfRun(this.#controller.shown.run ?? run, shown, format)));
+        // Before a run has begun, its picture shows only empty logs.
+        if (run.now.at_us === 0 && !host.textContent?.trim()) {
+          figure.append(captionOf(run, describe !== undefined));
+        }
+        return figure;
       });
     } catch (error) {
       if (!isSimulationError(error)) {
@@ -102,4 +105,11 @@ export class Figure implements ReactiveController {
     const followsDarkPage = host.matches(":state(dark):not([theme=light], [theme=dark])");
     return followsDarkPage ? { ...defaultTheme("light"), font: theme.font } : theme;
   }
+}
+
+/** Says what a run is about. A lesson gets only its title, because its actions could answer its questions. */
+function captionOf(run: RunningWorld, isLesson: boolean): HTMLElement {
+  const { title, timing } = run.scenario;
+  const summary = isLesson ? undefined : runSummary(run.recorded, timing.tick_us);
+  return Object.assign(document.createElement("p"), { textContent: summary ?? translated(title) });
 }

@@ -25,12 +25,12 @@ export const printoutStyle = css`
 
 export class Printout implements ReactiveController {
   readonly #host: LitElement;
-  readonly #draw: () => SVGElement | undefined;
+  readonly #draw: () => Node | undefined;
   #connection: AbortController | undefined;
   #isPrinting = false;
 
   /** The host renders `place()` and has `printoutStyle`. `draw` is called once for each print. */
-  constructor(host: LitElement, draw: () => SVGElement | undefined) {
+  constructor(host: LitElement, draw: () => Node | undefined) {
     this.#host = host;
     this.#draw = draw;
     host.addController(this);
