@@ -17,16 +17,32 @@ export function checkRecipes(folder) {
     assert.ok(found.length > 0, `${page} has no code under ${heading}`);
     return found;
   };
-  const recipes = ["### mdBook", "### VitePress", "## Drawn in the browser", "### Canvas", "### Jupyter"];
+  const recipes = [
+    "### mdBook",
+    "### VitePress",
+    "## Drawn in the browser",
+    "### Canvas",
+    "### Jupyter",
+  ];
   const blocks = [
     ...recipes.flatMap((heading) => blocksIn("publishing.md", heading)),
+    ...blocksIn("cluster.md", "## Two tags"),
+    ...blocksIn("cluster.md", "## In an mdBook"),
     ...blocksIn("notes.md", "## Make a book"),
     ...blocksIn("element.md", "## Messages"),
   ];
-  assert.deepEqual(blocks.filter((code) => !sites.some((site) => site.includes(code))), [], "no site has these recipes");
+  assert.deepEqual(
+    blocks.filter((code) => !sites.some((site) => site.includes(code))),
+    [],
+    "no site has these recipes",
+  );
 }
 
 function sourceOf(file) {
   const text = readFileSync(file, "utf8");
-  return file.endsWith(".ipynb") ? JSON.parse(text).cells.flatMap(({ source }) => source).join("") : text;
+  return file.endsWith(".ipynb")
+    ? JSON.parse(text)
+        .cells.flatMap(({ source }) => source)
+        .join("")
+    : text;
 }

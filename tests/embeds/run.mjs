@@ -155,7 +155,7 @@ const SYSTEMS = {
       run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
     },
     pages: ["docs/ten-minutes.html"],
-    files: ["docs/notes.html"],
+    files: ["docs/cluster.html"],
     async more(browser, address) {
       await showsFourMoments(browser, address);
       await hasBuiltFigures(browser, address);
