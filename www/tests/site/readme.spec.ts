@@ -1,5 +1,5 @@
 /** The README's first command and its examples, as a newcomer uses them. */
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { env } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -107,6 +107,18 @@ test(
     await expect(replica(framed, /^R\d, leader/).first()).toBeAttached();
   },
 );
+
+test("each cluster that a README or the manual recommends has text for a missing script", () => {
+  const root = new URL("../../../", import.meta.url);
+  const manual = readdirSync(new URL("docs/src", root)).map((name) => `docs/src/${name}`);
+  const tags = ["README.md", "docs/README.zh-Hans.md", "www/packaging/README.md", ...manual]
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => readFileSync(new URL(name, root), "utf8"))
+    .flatMap((text) => text.match(/```html.*?```/gs) ?? [])
+    .flatMap((code) => code.match(/<raft-cluster [^`]*?<\/raft-cluster>/g) ?? []);
+  expect(tags).not.toEqual([]);
+  expect(tags.filter((tag) => !tag.includes("<p>"))).toEqual([]);
+});
 
 test("the other scripts and styles for a host's page name their encoding, or are ASCII", () => {
   expect(languageFile("zh-Hans")[0]).toBe("\ufeff");
