@@ -416,7 +416,7 @@ test("“At this moment” in “Embed” gives what shows this very moment else
   const dialog = cluster.getByRole("dialog", { name: "Embed this run" });
   await dialog.getByLabel("At this moment").check();
   const area = dialog.getByLabel("Code");
-  const system = dialog.getByLabel("For");
+  const system = dialog.getByRole("combobox", { name: "For" });
   for (const name of ["Sphinx", "Jupyter", "pandoc, R Markdown"]) {
     await system.selectOption(name);
     await expect(area).toHaveValue(/#run\.1\./);
@@ -428,10 +428,14 @@ test("“At this moment” in “Embed” gives what shows this very moment else
   await expect(area).toHaveValue(/src="http:[^"]+\/embed\.html\?.* sandbox="allow-scripts/);
   await system.selectOption("Hugo, Jekyll");
   await expect(area).toHaveValue(/raftarium-light\.js/);
-  await expect(dialog.getByRole("link")).toHaveAttribute("href", /raftarium-light\.zip$/);
+  await expect(dialog.locator("a[download]")).toHaveAttribute("href", /raftarium-light\.zip$/);
+  await expect(dialog.getByRole("link", { name: "A cluster in your course" })).toHaveAttribute(
+    "href",
+    "docs/cluster.html",
+  );
   await system.selectOption("HTML");
   await expect(area).not.toHaveValue(/<svg/);
-  await dialog.getByLabel("Include a picture").check();
+  await dialog.getByLabel("Include a picture for print").check();
   const written = await area.inputValue();
   expect(written).toContain("<svg");
   await dialog.getByRole("button", { name: "Close" }).click();

@@ -11,6 +11,7 @@ import { openLink } from "../../base/wasm/load.js";
 import { fallbackPicture } from "../stage/picture.js";
 import { defineParts } from "../ui/define.js";
 import { dialogHeader } from "../ui/dialog.js";
+import { manual } from "../ui/manual.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -62,6 +63,7 @@ export class RaftEmbedDialog extends Part {
         ${dialogHeader(embed.heading, words.close, () => this.#popover()?.hidePopover())}
         <div role="radiogroup" aria-labelledby="title">${KINDS.map((kind) => this.#choice(kind))}</div>
         ${this.#content()}
+        ${manual("cluster", embed.guide)}
       </div>
     `;
   }

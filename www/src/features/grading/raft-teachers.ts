@@ -111,7 +111,7 @@ function exerciseSteps() {
 function manualLinks() {
   const links = [
     manual("teachers", words.manual_teaching),
-    manual("notes#show-a-running-cluster", words.manual_embedding),
+    manual("cluster", words.manual_embedding),
     manual("grading#a-study-in-an-hour", words.manual_study),
   ];
   return links.includes(nothing)
