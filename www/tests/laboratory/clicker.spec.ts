@@ -150,6 +150,17 @@ test("presses reach the halt at a harm", ({ lab }) => {
   expect(lab.controller.state.harm).toBeTruthy();
 });
 
+test("a press after the halt at a stale read closes its message, and wakes the narrator", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  lab.open("reads-too-early");
+  lab.playUntil(() => controller.halted);
+  controller.pace.speed = FIRST_SPEED;
+  controller.attempt({ crash: { replica: "leader" } });
+  expect([press(lab).kind, controller.state.harm]).toEqual(["fault", undefined]);
+});
+
 test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) => {
   begin(lab);
   lab.controller.tour.room = undefined;

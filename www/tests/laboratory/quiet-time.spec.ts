@@ -175,6 +175,38 @@ for (const [name, wake] of Object.entries(WAKERS)) {
   });
 }
 
+test("a replay at a figure's end returns to the rest, so a later request is answered", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  playToRest(lab);
+  controller.tour.startReplay();
+  wait(lab, 60, () => !controller.playing);
+  expect(controller.state.isResting).toBe(true);
+  void controller.ask(PUT);
+  wait(lab, 30);
+  expect(controller.session.awaited).toBe(false);
+});
+
+test("a figure that a bug keeps from electing a leader goes on to its halt", ({ lab }) => {
+  const { controller } = lab;
+  controller.tour.room = FIGURE;
+  lab.open("pre-vote-resets-timer");
+  play(lab, { ...lab.simulation.scenario(), story: "" });
+  wait(lab, 300, () => !controller.playing);
+  expect(controller.state.harm).toBeTruthy();
+});
+
+test("a link to a violation can be watched from the start", ({ lab }) => {
+  const { controller } = lab;
+  lab.open("ignores-older-log");
+  lab.apply({ mislead: { client: 1, replica: 1 } });
+  lab.playUntil(() => lab.view.violation);
+  lab.reload();
+  COMMANDS.watchFromStart.run(controller);
+  expect([lab.view.events, controller.playing]).toEqual([0, true]);
+});
+
 test("a pause stays a pause, also at a figure's end", ({ lab }) => {
   playToRest(lab);
   lab.controller.pause();

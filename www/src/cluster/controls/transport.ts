@@ -86,6 +86,11 @@ export class RaftTransport extends Part {
     `,
   ];
 
+  /** Focuses “Play”. */
+  override focus(): void {
+    this.renderRoot.querySelector<HTMLElement>(".play")?.focus();
+  }
+
   override render() {
     const { controller } = this;
     const { playing } = controller.state;

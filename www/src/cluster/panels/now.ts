@@ -153,10 +153,11 @@ export class RaftNow extends Part {
   override willUpdate(): void {
     const { line } = this.controller.state;
     // A button is about to disappear, and the keyboard must not lose its place.
-    const leaving = [!holdsTime(line) && ".skip:focus", !this.#again() && ".again:focus"];
-    if (leaving.some((selector) => selector && this.renderRoot.querySelector(selector))) {
-      const root = clusterRoot(this);
+    const root = clusterRoot(this);
+    if (!holdsTime(line) && this.renderRoot.querySelector(".skip:focus")) {
       (root?.querySelector("raft-client-form") ?? root?.querySelector("raft-stage"))?.focus();
+    } else if (this.renderRoot.querySelector(".again:focus") && !this.#again()) {
+      root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", holdsTime(line));
   }

@@ -201,7 +201,6 @@ export interface State extends TimeState, OldFields {
 export const OF_NEW_WORLD = {
   ...NO_TIME,
   ending: undefined,
-  hasUnseenStart: false,
   inspected: undefined,
   pointing: undefined,
   whyTopic: undefined,

@@ -33,7 +33,7 @@ export class Elections {
   #flight: readonly MessageInFlight[] = [];
   /**
    * True until the victory, if a returning candidate's term deposes a working leader. That election only delays the
-   * repair, so it is told without rivals, counts, and the campaigns of replicas that cannot win.
+   * repair, so it is reported without rivals, counts, and the campaigns of replicas that cannot win.
    */
   #isBrief: boolean | undefined;
 

@@ -4,10 +4,11 @@
  */
 import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
-import { isMilestone } from "../../../base/text/events/notices.js";
+import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
+import { hasBug } from "../../../base/wasm/rules.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
@@ -112,14 +113,17 @@ export class LiveTour implements Flow {
       return true;
     }
     const recent = this.#run.call("recent", Math.max(0, view.now_us - this.electionTimeoutUs));
-    const needsLeader =
-      !isViable(view, view.leader) && view.replicas.some((it) => canWin(view, it));
-    return needsLeader || recent.map(actionIn).some(hasConsequences);
+    return lacksLeader(view) || recent.map(actionIn).some(hasConsequences);
   }
 
-  /** True if the run is quiet, and its captions and actions have all been told. */
+  /** True if the run is quiet, and the narrator has explained all its captions and actions. */
   get isFinished(): boolean {
+    const view = this.#uses.live.frame?.view;
     if (!this.#isQuiet || this.#captions || this.#faults?.owesOutcome) {
+      return false;
+    }
+    // The run will halt when it is found to be stuck, with a message that names the bug.
+    if (view && hasBug(view) && lacksLeader(view)) {
       return false;
     }
     // A waiting request may still get an answer, or a sentence, at its next attempt.
@@ -172,7 +176,12 @@ export class LiveTour implements Flow {
   }
 
   stopsAt(notice: Notice): boolean {
-    return isMilestone(notice) || isReported(notice) || Boolean(this.#captions?.awaits(notice));
+    return (
+      isMilestone(notice) ||
+      isAlarming(notice) ||
+      isReported(notice) ||
+      Boolean(this.#captions?.awaits(notice))
+    );
   }
 
   changed(): void {
@@ -360,6 +369,11 @@ export class LiveTour implements Flow {
     const told = [...(replaces ? past.slice(0, -1) : past), { fact, events, atUs }];
     store.set({ told: told.slice(-TOLD_MAX) });
   }
+}
+
+/** True if a replica could win an election, and no leader reaches a majority. */
+function lacksLeader(view: View): boolean {
+  return !isViable(view, view.leader) && view.replicas.some((it) => canWin(view, it));
 }
 
 /** A tour may begin right after an event, as a link to the moment of a crash does. It then reports that event too. */

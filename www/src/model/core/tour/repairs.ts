@@ -102,7 +102,7 @@ export class Repairs {
         ),
     );
     const mismatches = awaited.flatMap(({ id }) => this.#mismatch(id, change));
-    // Entries that leave a gap will be rejected, and the sentence about that mismatch stands for the sending too.
+    // Entries that leave a gap will be rejected, and the sentence about that mismatch also covers the sending.
     const sent = this.followedMessages.find(
       ({ to, kind, body }) =>
         kind === "append_entries" &&

@@ -44,7 +44,7 @@ export interface TourRoom {
   readonly needsTitle?: boolean;
   /** True if the headline takes the place of the line whenever there is nothing to tell. */
   readonly yieldsToHeadline?: boolean;
-  /** True for a figure, which rests when its captions and actions have been told. */
+  /** True for a figure, which rests after its last caption and action. */
   readonly ends?: boolean;
 }
 
@@ -96,7 +96,11 @@ export class Tour {
   /** Plays the next sentence, and pauses at its end. Returns false if there is nothing to wait for. */
   step(run: RunningWorld): boolean {
     const { store, live, status, pace } = this.#uses;
-    const { statusLine } = store.state;
+    const { statusLine, harm } = store.state;
+    // As at “Play”, a run that can go on leaves its halt, whose message covers the line.
+    if (harm && !live.frame?.view.violation) {
+      store.closeFailure();
+    }
     const isRushed = pace.isStepping;
     // A reader who watches a paused picture, or who presses again, has had the sentence that is on screen.
     const isCovered = statusLine !== undefined && statusLine.kind !== "moment";
@@ -146,12 +150,12 @@ export class Tour {
     const events = live.frame?.view.events ?? 0;
     const told = store.state.told?.filter((it) => it.events <= events);
     store.set({ told, hasUnseenStart: false });
-    this.#endRest();
     if (by === "person") {
       // The next frame must find the action in the recording, because it may end the captions.
       live.run?.checkpoint();
     }
     this.on(by === "person" ? "act" : "skip");
+    this.#endRest();
     this.#applyRule(true);
   }
 
@@ -243,8 +247,9 @@ export class Tour {
   }
 
   #replayFlow(replay: Replay): Flow {
-    const { display, pace } = this.#uses;
+    const { store, display, pace } = this.#uses;
     const wasPaused = !pace.playing;
+    const wasResting = store.state.isResting;
     return {
       after: (_us, elapsedMs) => {
         replay.advance(elapsedMs);
@@ -262,7 +267,9 @@ export class Tour {
         this.#replay = undefined;
         display.endReplay();
         replay.free();
-        if (wasPaused) {
+        if (wasResting && pace.playing) {
+          pace.rest();
+        } else if (wasPaused) {
           pace.pause();
         }
         this.on("replayed");
@@ -284,8 +291,8 @@ export class Tour {
     if (changes("run") && after.run) {
       const { keptEvents } = after.run;
       after.run.scripted = () => {
-        this.#endRest();
         this.on("skip");
+        this.#endRest();
       };
       // A figure that returns to the screen gets a new run, and still rests.
       this.#hasRested = Boolean(after.isResting);

@@ -1,10 +1,11 @@
 /**
- * Recognises a run in which only heartbeats occur. Such time is nobody's: the narrator hurries through it, a figure
- * ends in it, and it gets fewer frames.
+ * Recognises a run in which only heartbeats occur. The narrator hurries through such time, a figure ends in it,
+ * and it gets fewer frames.
  */
 import type { Notice, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
-import { isMilestone } from "../../../base/text/events/notices.js";
+import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
+import { hasBug } from "../../../base/wasm/rules.js";
 import type { Frame } from "../session.js";
 import { isFollowable } from "../speed.js";
 import { canWin, isCampaigning } from "../tour/elections.js";
@@ -28,13 +29,17 @@ export class Quiet {
 
   observe({ view, nowUs }: Frame, notices: readonly Notice[]): void {
     const outline = view.events === this.#events ? this.#outline : outlineOf(view);
-    const hasNews = notices.some((notice) => actionIn(notice) || isMilestone(notice));
+    // With a bug, an alarm halts the run, and a hurry must not overshoot that moment.
+    const hasNews = notices.some(
+      (it) => actionIn(it) || isMilestone(it) || (isAlarming(it) && hasBug(view)),
+    );
     if (outline !== this.#outline || hasNews || view.workload.operations_per_second) {
       this.#changedUs = nowUs;
     }
     this.#outline = outline;
     this.#events = view.events;
     this.#nowUs = nowUs;
+    this.#resumedUs = Math.min(this.#resumedUs, nowUs);
   }
 
   /** Takes note of a seek. The past of its moment is unknown, so the moment counts as a change. */
@@ -42,7 +47,6 @@ export class Quiet {
     this.#outline = undefined;
     this.#events = undefined;
     this.#changedUs = this.#nowUs;
-    this.#resumedUs = 0;
   }
 
   /** Takes note that the reader has begun to watch again. */
