@@ -43,7 +43,8 @@ export class RaftEmbedDialog extends Part {
         gap: 0.25rem 1rem;
         margin-block-end: 0.75rem;
       }
-      header {
+      header,
+      .guide {
         margin-block-end: 0.5rem;
       }
     `,
@@ -61,9 +62,9 @@ export class RaftEmbedDialog extends Part {
       </button>
       <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
         ${dialogHeader(embed.heading, words.close, () => this.#popover()?.hidePopover())}
+        <div class="guide">${manual("cluster", embed.guide)}</div>
         <div role="radiogroup" aria-labelledby="title">${KINDS.map((kind) => this.#choice(kind))}</div>
         ${this.#content()}
-        ${manual("cluster", embed.guide)}
       </div>
     `;
   }
