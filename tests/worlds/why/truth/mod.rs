@@ -164,7 +164,9 @@ const COUNTED: [(&[&str], &[&str]); 2] = [
 ];
 
 /// The claims that do not occur with the default seeds.
-const RARE: [&str; 5] = [
+const RARE: [&str; 7] = [
+    "@'s vote requests reach @",
+    "@ have voted for @, which keeps asking",
     "@ has no entry from term # yet",
     "it is not in the log of the leader, @",
     "the joint configuration of entry # is committed",
