@@ -10,7 +10,7 @@ import { sceneOf } from "../../src/model/describe/simulated.js";
 import type { Look } from "../../src/picture/paint/look.js";
 import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect, test } from "../cluster.js";
-import { isIn } from "../geometry/ink.js";
+import { type Ink, isIn } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { loadCore, MOMENTS, runFor, sceneNow, withValues } from "../geometry/moments.js";
 import {
@@ -94,11 +94,11 @@ test("a red line crosses the whole stage only if no replicas can talk across it"
     world.apply({ partition: { groups } });
     const { inks } = draw("split", DESKTOP, ROWS, lessonScene(world), { hidesIdleLinks: true });
     world.free();
-    const red = inks.filter(
-      ({ mark }) => mark.kind === "shape" && mark.stroke?.colour === THEME.danger.edge,
-    );
-    expect(red).not.toEqual([]);
-    return red.filter(({ box }) => box.w > 0.85 * DESKTOP.width).length;
+    const linesIn = (colour: string) =>
+      inks.filter(({ mark }) => mark.kind === "shape" && mark.stroke?.colour === colour);
+    const isWide = ({ box }: Ink) => box.w > DESKTOP.width / 2;
+    expect(linesIn(THEME.muted).filter(isWide).length).toBeGreaterThan(groups.length);
+    return linesIn(THEME.danger.edge).filter(({ box }) => box.w > 0.85 * DESKTOP.width).length;
   };
   expect([linesAcross([1, 2]), linesAcross([2], [3]), linesAcross([2, 4])]).toEqual([1, 0, 0]);
 });
@@ -157,8 +157,10 @@ test("an entry that lists the voters says so", () => {
   expect(textsOf(pictureAt(partOf(9, 9), 306)).join()).toContain("voters:,R2–R3");
 });
 
-test("the legend says that a cell's digit is its term", () => {
-  expect(textsOf(pictureAt(partOf(3, 9), (partOf(3, 9).steps[2]?.at_us ?? 0) / 1000))).toContain(
+test("the legend says that a cell's digit is its term, unless the cells say so", () => {
+  const { scene, texts } = pictureAt(partOf(3, 9), (partOf(3, 9).steps[2]?.at_us ?? 0) / 1000);
+  expect(texts.filter(({ mark }) => /small digit/.test(mark.text))).toEqual([]);
+  expect(textsOf(draw("narrow", { width: 374, height: 500 }, ROWS, scene))).toContain(
     "small digit: term",
   );
 });

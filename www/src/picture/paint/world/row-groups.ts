@@ -83,6 +83,9 @@ export function drawRowGroups(
         ? (brush.firstFitting([whole], BRIEF.storeWidths * logs.storeWidth) ?? words.split_brief)
         : whole;
       const half = brush.width(text) / 2 + 10;
+      if (!surrounding) {
+        brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]);
+      }
       // A replica that is marked as cut off needs no sentence.
       if (alone ? alone !== lastAlone && !scene.replicas[alone - 1]?.shortfall : at === 1) {
         // The margin of a lease runs through the middle of its axis.
