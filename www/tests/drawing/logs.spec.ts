@@ -286,18 +286,18 @@ test("next and match index, the commit index and what is applied can be told apa
     const dark = await cluster.evaluate(
       (element, { id, index }) => {
         const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
-        const twin = stage?.shadowRoot?.querySelector("raft-stage-a11y");
         const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.back");
-        const place = twin?.place({ kind: "entry", replica: id, index });
+        const { grid, layout } = stage?.drawing ?? {};
+        const cell = grid?.cell(id, index);
         const ctx = canvas?.getContext("2d");
-        if (!place || !canvas || !ctx) {
+        if (!cell || !layout || !canvas || !ctx) {
           return 0;
         }
-        const scale = canvas.width / canvas.clientWidth;
+        const scale = canvas.width / layout.width;
         const { data } = ctx.getImageData(
-          (place.x + 3) * scale,
-          (place.y + place.r + 1) * scale,
-          18 * scale,
+          (cell.x + cell.w - 10) * scale,
+          (cell.y + cell.h + 1) * scale,
+          10 * scale,
           9 * scale,
         );
         let found = 0;

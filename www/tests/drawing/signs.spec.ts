@@ -11,7 +11,7 @@ test("the stamp of a stale read leaves the lease in sight", async ({ sharedPage:
   const cluster = await openPage(page, "?scenario=stale-lease");
   await goTo(cluster, 2_520_000);
   const red = [196, 22, 42];
-  expect(await pixelsAround(cluster, 1, true, red)).toBeGreaterThan(40);
+  expect(await pixelsAround(cluster, 1, false, red)).toBeGreaterThan(40);
   // The tag “cut off” is above the disc. The label below is intact: white, with dark letters.
   expect((await textsOf(cluster, "front")).join()).toMatch(/lease \d/);
   expect(await pixelsAround(cluster, 1, false, [255, 255, 255])).toBeGreaterThan(200);

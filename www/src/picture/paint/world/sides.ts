@@ -8,7 +8,7 @@ import { clamp, type Disc } from "../layout.js";
 
 export const OUTLINE_WIDTH = 2;
 /** The distance from a disc's rim to the outside of its side. A lone disc leaves room for the narrator's mark. */
-const MARGIN = { least: 6, shared: 10, lone: 14 };
+const MARGIN = { least: 6, shared: 10, lone: 13 };
 /** The room between the outlines of two sides. */
 const GAP = 2;
 /** The width of a bridge, as a share of the width of a side around one disc. */
