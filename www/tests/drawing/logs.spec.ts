@@ -282,7 +282,7 @@ test("next and match index, the commit index and what is applied can be told apa
   });
   expect(followers.length).toBe(4);
   for (const { id, match_index } of followers) {
-    // A dot in the ink's colour, below the entry and to its right.
+    // A dot in the ink's colour, at the entry's lower right corner.
     const dark = await cluster.evaluate(
       (element, { id, index }) => {
         const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
@@ -296,9 +296,9 @@ test("next and match index, the commit index and what is applied can be told apa
         const scale = canvas.width / layout.width;
         const { data } = ctx.getImageData(
           (cell.x + cell.w - 10) * scale,
-          (cell.y + cell.h + 1) * scale,
+          (cell.y + cell.h - 5) * scale,
           10 * scale,
-          9 * scale,
+          12 * scale,
         );
         let found = 0;
         for (let at = 0; at < data.length; at += 4) {

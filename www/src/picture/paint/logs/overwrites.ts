@@ -6,15 +6,13 @@ import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import type { Overwrite } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
-import { boxAround, clamp, type Rect } from "../layout.js";
+import { boxAround, clamp, orderOf, type Rect } from "../layout.js";
 import { drawTag, measureTag } from "../marks/tags.js";
 
 /** The size of the letters, as shares of a cell's height and width. */
 const SIZE = { ofHeight: 0.42, ofWidth: 0.25, most: 17 };
 /** A tag reaches at least this far into its cell. */
 const OVERLAP = 2;
-/** The letters of the sentence about a split reach this far into a row. */
-const SENTENCE_REACH = 3.5;
 
 export function drawOverwrites(brush: Brush, drawing: Drawing): void {
   const { harm, overwrites = [] } = drawing.scene;
@@ -45,25 +43,25 @@ function drawOverwrite(
     return;
   }
   const { x, y, w, h } = anchor;
-  // In rows, the sentence about a split may take the upper half of the room above the cell.
-  const { logs, kind } = layout;
-  const isShared = kind === "rows" && scene.cuts.length > 0;
-  const gap = logs ? logs.rowHeight - h : Number.POSITIVE_INFINITY;
-  const roomAbove = isShared ? gap / 2 - SENTENCE_REACH : gap;
-  const fitting = Math.min(SIZE.ofHeight * h, SIZE.ofWidth * w, roomAbove);
-  const size = clamp(TEXT_MIN, fitting, SIZE.most);
+  const size = clamp(TEXT_MIN, Math.min(SIZE.ofHeight * h, SIZE.ofWidth * w), SIZE.most);
   const tag = cells
     ? measureTag(brush, words[word], Math.round(size))
     : measureTag(brush, say(words[`entry_${word}`], { index: first }), TEXT_MIN);
   const { r, halfWidth } = tag;
+  const gap = layout.logs ? layout.logs.rowHeight - h : Number.POSITIVE_INFINITY;
   // A tag on another cell would seem to name that one, so between close rows it moves onto its own.
-  const outside = h < 3 * r ? r - h / 2 : clamp(0, roomAbove, 2 * r - OVERLAP);
+  const outside = h < 3 * r ? r - h / 2 : clamp(0, gap, 2 * r - OVERLAP);
+  // In rows, the tags below a split point away from its sentence.
+  const above = orderOf(layout).slice(0, orderOf(layout).indexOf(replica));
+  const isBelow =
+    layout.kind === "rows" &&
+    scene.cuts.some(({ from, to }) => to === replica && above.includes(from));
   if (cells) {
     brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
   }
   const middle = {
     x: clamp(halfWidth, x + w / 2, layout.width - halfWidth),
-    y: Math.max(0, y - outside) + r,
+    y: isBelow ? y + h + outside - r : Math.max(0, y - outside) + r,
   };
   drawTag(brush, { ...tag, ...middle }, danger);
 }
