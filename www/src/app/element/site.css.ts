@@ -98,6 +98,11 @@ export const siteLayout = css`
     .laboratory.site {
       --_gap: 0.375rem;
       --_top-row: calc(var(--_button) + 0.25rem + var(--_line-row));
+      --_time-row: 4rem;
+    }
+    /* The timeline's labels must not touch the window's edge. */
+    .site .time {
+      padding-block-end: 0.375rem;
     }
     .site .top {
       flex-wrap: wrap;
