@@ -27,7 +27,14 @@ export class RaftMoreMenu extends Part {
     alone: { attribute: false },
     restart: { attribute: false },
   };
-  static override readonly draws = ["run", "stageMode", "logs", "speed", "hasHostSpeed"] as const;
+  static override readonly draws = [
+    "run",
+    "stageMode",
+    "logs",
+    "speed",
+    "hasHostSpeed",
+    "hasUnseenStart",
+  ] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
   declare alone: boolean;
@@ -65,6 +72,7 @@ export class RaftMoreMenu extends Part {
       ${alone && has.full ? this.#scenarios() : nothing}
       ${has.full && controller.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}
       ${commandLine(this.restart, controller)}
+      ${controller.state.hasUnseenStart ? commandLine(COMMANDS.watchFromStart, controller) : nothing}
       ${alone ? speedLine(controller) : nothing} ${waits}
       ${alone ? submenu(time, timeLines(controller)) : nothing}
       <hr />
