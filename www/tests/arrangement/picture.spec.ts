@@ -17,6 +17,9 @@ import { boxOf, overlap } from "../looks.js";
 import { use } from "../menus.mjs";
 import { button, embed, SIZES } from "./embed.js";
 
+/** A host's speed turns the narrator off, so the steps move by events. */
+const BY_EVENTS = 'speed="0.1"';
+
 for (const size of ["window", "frame", "phone"] as const) {
   test(`a ${size} is mostly stage, does not scroll, and no event moves the stage`, async ({
     sharedPage: page,
@@ -70,7 +73,7 @@ test("in a text column the stage is most of the element, and a phone has one men
 test("the sentence names the awaited entry, and each step names its event", async ({
   sharedPage: page,
 }) => {
-  const cluster = await embed(page, "frame");
+  const cluster = await embed(page, "frame", BY_EVENTS);
   const sentence = cluster.locator("raft-situation p");
   const status = cluster.locator("p.status");
   await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
@@ -96,7 +99,7 @@ test("the sentence names the awaited entry, and each step names its event", asyn
 test("a wide element keeps the narration in sight beside a named step", async ({
   sharedPage: page,
 }) => {
-  const cluster = await embed(page, "window");
+  const cluster = await embed(page, "window", BY_EVENTS);
   await button(cluster, "Step forward").click();
   await expect(cluster.locator("p.status")).toContainText("Just now:");
   await expect(cluster.locator("raft-now .narration")).toBeVisible();
@@ -105,7 +108,7 @@ test("a wide element keeps the narration in sight beside a named step", async ({
 test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
   sharedPage: page,
 }) => {
-  const cluster = await embed(page, "frame", 'level="steps"');
+  const cluster = await embed(page, "frame", `level="steps" ${BY_EVENTS}`);
   const status = cluster.locator("p.status");
   const undone = cluster.locator("raft-scrubber .undone");
   await expect(undone).toBeHidden();
