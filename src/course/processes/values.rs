@@ -181,6 +181,7 @@ impl Simulator {
         let early = self.early_ok(put);
         let node = self.ids[by].clone();
         let receipt = trail.receipts.iter().find(|receipt| receipt.node == by);
+        let holders = self.holders(trail, leader, self.now_us);
         let rest = if by == leader {
             let clue = CourseClue::AcknowledgedItself { node };
             Explanation::of(clue, ok, &[Cause::PutNotApplied])
@@ -190,13 +191,17 @@ impl Simulator {
             Explanation::of(CourseClue::NoValueSent, ok, &[Cause::ValuesNotSent])
         } else if !trail.is_sent {
             Explanation::of(CourseClue::ValueNotSent, ok, &[Cause::AnswersEarly])
+        } else if receipt.is_some() && !holders.contains(&by) && early.is_none() {
+            let nodes = self.names(&BTreeSet::from([by]));
+            let causes = self.why_answering(by, acknowledged_us);
+            Explanation::of(CourseClue::Rejected { nodes }, None, causes)
         } else if let Some(&Receipt { at_us, message, .. }) = receipt {
             let (at, before) = (Seconds(at_us), Length(self.now_us - at_us));
             let causes = self.why_unapplied(by, leader, acknowledged_us.max(at_us));
             let citation = message.map(|message| Citation { message, node: by });
             Explanation::of(CourseClue::Received { node, at, before }, citation, causes)
         } else {
-            let holders = self.names(&self.holders(trail, leader, self.now_us));
+            let holders = self.names(&holders);
             // The causes of `why_answering` assume that a majority had the value.
             let causes = match early {
                 Some(_) => &[],

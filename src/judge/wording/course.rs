@@ -25,7 +25,7 @@ impl fmt::Display for CourseClue {
             ),
             Self::Rejected { nodes } => write!(
                 out,
-                "{nodes} had got a message with the value, but did not accept it."
+                "{nodes} had received a message with the value, but did not accept it."
             ),
             Self::AcknowledgedItself { node } => {
                 write!(out, "{node} had acknowledged that put itself.")

@@ -138,8 +138,13 @@ fn a_replica_that_accepts_the_value_after_a_rejection_has_a_copy() {
     ];
     for leader in [0, 1] {
         let repair = [Append(leader, &[2]), Accept(leader, &[2]), Acknowledge];
-        let failure = missed_value(&[&rejected[..], &repair].concat(), 4);
+        let events = [&rejected[..], &repair].concat();
+        let failure = missed_value(&events, 2);
         assert_eq!(failure.causes, [ReadBeforeApply, EntriesNotApplied]);
+        // 0004 has only rejected the value, so its code that applies entries is not at fault.
+        let failure = missed_value(&events, 4);
+        assert!(failure.hints()[0].contains("did not accept"));
+        assert!(!failure.causes.contains(&EntriesNotApplied));
     }
 }
 
