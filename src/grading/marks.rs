@@ -40,7 +40,7 @@ impl Marks<'_> {
             _ => "a class list that you add to the inputs",
         };
         format!(
-            "copy them into a column “{heading}” of {table}, or enter points in a file for --answers"
+            "copy them into a column “{heading}” of {table}; points may also go into a file for --answers"
         )
     }
 
