@@ -77,6 +77,38 @@ test("the sentence has at least 15 px, and a larger window never has a smaller o
   }
 });
 
+test("on a desktop, a larger window never has a lower log cell", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "");
+  await goTo(cluster, 500_000);
+  await button(cluster, "Put").click();
+  const found: { width: number; height: number; px: number }[] = [];
+  for (const [width, height] of [
+    [1024, 768],
+    [1366, 543],
+    [1366, 544],
+    [1366, 599],
+    [1366, 600],
+    [1366, 768],
+    [1280, 900],
+    [1440, 900],
+    [1600, 900],
+    [1600, 1200],
+    [1600, 1280],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await laidOut(cluster);
+    const px = await call(cluster, ({ shadowRoot }) => {
+      const stage = shadowRoot?.querySelector("raft-stage");
+      const { logs, width = 0 } = stage?.drawing?.layout ?? {};
+      return ((logs?.cellHeight ?? 0) * (stage?.clientWidth ?? 0)) / width;
+    });
+    const smaller = found.filter((it) => it.width <= width && it.height <= height);
+    const least = Math.max(41, ...smaller.map((it) => it.px));
+    expect.soft(px, `${width}×${height}`).toBeGreaterThan(least - 0.05);
+    found.push({ width, height, px });
+  }
+});
+
 test("at 400 %, a lesson scrolls as one page", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 180 });
   const cluster = await openAsVisitor(page, "#learn.lesson-2.1.2");

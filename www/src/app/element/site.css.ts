@@ -97,6 +97,10 @@ export const siteLayout = css`
   @container ${WINDOW} {
     .laboratory.site {
       --_gap: 0.375rem;
+      /* In pixels, because the rem grows with the window's height, which must not narrow the picture. */
+      --_margin: clamp(8px, 6cqi - 45px, 32px);
+      /* As with the page's font, the height alone decides from 5:4 on, even if the sentence is smaller. */
+      --_line-row: calc(var(--_reserved-lines) * 1.2 * (0.4rem + 2.15 * min(1vh, 0.8cqi)) + 0.25rem);
       --_top-row: calc(var(--_button) + 0.25rem + var(--_line-row));
       --_time-row: 4rem;
     }
