@@ -108,6 +108,10 @@ export const siteLayout = css`
     .site .time {
       padding-block-end: 0.375rem;
     }
+    /* A comparison has no form, and its charts need the room. */
+    .site [data-comparing] ~ .messages {
+      display: none;
+    }
     .site .top {
       flex-wrap: wrap;
     }
