@@ -12,8 +12,8 @@ export async function useEverything(frame) {
   const button = (name) => cluster.getByRole("button", { name, exact: true });
   const laboratory = frame.getByRole("link", { name: "Laboratory" });
   if ((await laboratory.count()) > 0) {
-    // Our own page also has the lessons.
-    await frame.getByRole("link", { name: "Start lesson 1" }).click();
+    // Our own page also has the lessons. Its welcome has left at the first put.
+    await frame.getByRole("link", { name: "Learn", exact: true }).click();
     await frame.getByRole("link", { name: "Try it with five" }).click();
     await button("Skip").click();
     await laboratory.click();
