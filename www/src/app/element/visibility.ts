@@ -1,4 +1,4 @@
-/** Tells the controller whether its element is on screen, and whether its tab is in front. */
+/** Reports to the controller whether its element is on screen, and whether its tab is in front. */
 import type { LitElement, ReactiveController } from "lit";
 import { parentOf } from "../../cluster/ui/cluster-root.js";
 import type { Controller } from "../../model/core/controller.js";
