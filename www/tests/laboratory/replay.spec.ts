@@ -8,11 +8,19 @@ import { seeds } from "../wide.js";
 async function readHops(cluster: RaftCluster, seed: number) {
   const { controller } = cluster;
   const { platform, time } = controller;
-  // The test supplies the frames, so a replay does not take its eight seconds.
-  const { nextFrame } = platform;
+  // The test supplies the frames, the timers and the clock, so a replay does not take its eight seconds.
+  const real = { ...platform };
   const due: ((ms: number) => void)[] = [];
   platform.nextFrame = (draw) => void due.push(draw);
-  let nowMs = 0;
+  let nowMs = performance.now();
+  platform.nowMs = () => nowMs;
+  platform.after = (_ms, call) => {
+    let isCancelled = false;
+    due.push(() => isCancelled || call());
+    return () => {
+      isCancelled = true;
+    };
+  };
   const drawFrame = () => {
     nowMs += 100;
     for (const draw of due.splice(0)) draw(nowMs);
@@ -62,7 +70,7 @@ async function readHops(cluster: RaftCluster, seed: number) {
       });
     }
   } while (controller.state.line?.kind === "replay");
-  platform.nextFrame = nextFrame;
+  Object.assign(platform, real);
   drawFrame();
   return { entry, hops };
 }
