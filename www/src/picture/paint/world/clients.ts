@@ -18,6 +18,7 @@ const SHARES = {
   figureAt: 0.8,
   textAt: 1.5,
   padding: 0.5,
+  leastPadding: 0.3,
   name: 0.48,
   state: 0.55,
   line: 0.38,
@@ -102,7 +103,10 @@ function drawCard(
   const text = spaced(state?.text ?? "");
   // On a small card, the figure moves up beside the name, and leaves the whole width to the request.
   const isTight = state !== undefined && stateSize === TEXT_MIN;
-  const [upper, end] = [state ? seat.y - SHARES.line * r : seat.y, x + w - SHARES.padding * r];
+  // A long text needs the room more than the margins do.
+  const isLong = brush.font("left", 700, TEXT_MIN).width(text) > w - 2 * SHARES.padding * r;
+  const padding = (isLong ? SHARES.leastPadding : SHARES.padding) * r;
+  const [upper, end] = [state ? seat.y - SHARES.line * r : seat.y, x + w - padding];
   brush
     .shape(
       PERSON_SHAPE,
@@ -114,7 +118,7 @@ function drawCard(
   const left = x + SHARES.textAt * r;
   const size = Math.max(TEXT_MIN, Math.round(SHARES.name * r));
   brush.font("left", 700, size).text(client.name, left, upper, theme.ink, end - left);
-  const free = end - left - brush.width(client.name) - SHARES.smallFigure * r;
+  const free = end - left - brush.width(client.name) - SHARES.leastPadding * r;
   const note = brush.font("right", 400, size).firstFitting(notesOf(client), free);
   if (note) {
     brush.text(note, end, upper, theme.muted);
@@ -125,7 +129,7 @@ function drawCard(
       done: isHarmed ? theme.ink : theme.success.edge,
       failed: theme.danger.edge,
     }[state.kind];
-    const start = isTight ? x + SHARES.padding * r : left;
+    const start = isTight ? x + padding : left;
     const room = SQUEEZE * (end - start);
     const fitting = (stateSize * (end - start)) / brush.font("left", 700, stateSize).width(text);
     const shown =
@@ -154,7 +158,7 @@ function drawTornCard(
   const { ink } = brush.theme;
   const { x, y, w, h } = boxAround(seat);
   brush.font("center", 700, Math.max(TEXT_MIN, Math.round(SHARES.name * seat.r)));
-  const padding = SHARES.smallFigure * seat.r;
+  const padding = SHARES.leastPadding * seat.r;
   const indent = clamp(SHARES.textAt * seat.r, brush.width(name) + padding, w / 3);
   // The client's lanes begin underneath its name.
   brush.box(x, y, indent, h, seat.r / 2).fill(groundsOf(brush.theme, layout).ground);
