@@ -114,8 +114,7 @@ export class ClusterView implements ReactiveController {
 
   languageChanged(): void {
     this.controller.rewordFailure();
-    // The live region would keep its last sentence in the old language.
-    this.controller.tour.voice.clear();
+    this.controller.tour.reword();
     this.controller.refreshTheme();
     this.controller.redraw();
   }

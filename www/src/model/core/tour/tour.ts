@@ -137,6 +137,12 @@ export class Tour {
     this.#applyRule();
   }
 
+  /** Drops the sentences of the old language. A cluster that is off screen gets no frame that would replace them. */
+  reword(): void {
+    this.voice.clear();
+    this.#publish();
+  }
+
   /** Takes note of a new run. One that a script has opened keeps its timing until the reader plays or acts. */
   opened(by: By): void {
     this.on(by === "person" && this.room?.line !== "on_demand" ? "act" : "skip");
