@@ -48,7 +48,7 @@ export function drawIndices(
     brush.bar(area.x, area.y + HEADER - 2, area.w, 1, line);
   }
   if (saysEmpty) {
-    const text = brush.firstFitting([words.no_entries], area.w - labelWidth - storeWidth);
+    const text = brush.firstFitting([words.logs_are_empty], area.w - labelWidth - storeWidth);
     brush.text(text ?? "", area.x + labelWidth, y, muted);
   }
   if (storeWidth > 0) {
