@@ -59,6 +59,8 @@ export const sidesLayout = css`
       @media (height < 800px) {
         .laboratory.full.explaining:not(:has(.banner, raft-now[waits])) {
           --_rows-above: 26.5rem;
+          /* The site's button that heals is in the form's row. */
+          --_heal-on-stage: initial;
         }
         .explaining .messages:not(:has(.banner, raft-now[waits])) :is(.requests, raft-now) {
           display: none;
