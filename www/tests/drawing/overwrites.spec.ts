@@ -62,6 +62,15 @@ test("the word stays while paused, and belongs to its moment after a seek", ({ l
   expect(counts).toEqual([0, 1, 0]);
 });
 
+test("a flaw's truncation that drops nothing names no entry", ({ lab }) => {
+  lab.open({ replicas: 3, seed: 1, flaw: "snapshot-drops-tail" }, 1_000_000);
+  const overwrites = new Overwrites();
+  overwrites.see(lab.controller);
+  lab.apply({ take_snapshot: { replica: 1 } });
+  expect(lab.controller.frame?.recent.some(({ what }) => "log_truncated" in what)).toBe(true);
+  expect(overwrites.see(lab.controller)).toEqual([]);
+});
+
 test("every layout names an overwritten entry, on its cell if it has one", () => {
   const world = after(5);
   const regions = {

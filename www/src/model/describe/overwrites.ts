@@ -62,8 +62,8 @@ function newIn({ recent, nowUs }: Frame, before: View | undefined, speed: number
       return [];
     }
     const { replica, last_index: kept } = what.log_truncated;
-    // The notice does not say where the log ended.
-    const last = Math.max(kept + 1, before?.replicas[replica - 1]?.log.last_index ?? 0);
-    return { replica, first: kept + 1, last };
+    // The notice does not say where the log ended, and some flaws cause it although they drop nothing.
+    const last = before?.replicas[replica - 1]?.log.last_index ?? kept + 1;
+    return last > kept ? { replica, first: kept + 1, last } : [];
   });
 }
