@@ -3,6 +3,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import type { Fact } from "../../src/model/core/tour/facts.js";
+import { notesAfter } from "../../src/model/core/tour/notes.js";
 import { expect } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { EVERY_CASE, generator, seeds } from "../wide.js";
@@ -210,19 +211,31 @@ function listen(lab: Laboratory, trail: () => string): string[] {
   return texts;
 }
 
+/** True if a sentence, or a note that the run has not had yet, would follow the one on screen at once. */
+function hasMoreToSay({ controller, simulation, view }: Laboratory): boolean {
+  const { pacer } = controller.tour;
+  const told = controller.state.told?.map(({ fact }) => fact.kind);
+  const notes = pacer?.fact && !pacer.isRead ? notesAfter(pacer.fact, simulation, view) : [];
+  return pacer?.hasWaitingFacts || notes.some(({ kind }) => !told?.includes(kind));
+}
+
 test("stepping gets the same sentences as playing, by hand and from the link", {
   tag: "@wide",
 }, ({ lab }) => {
   const { controller } = lab;
   let trail = "";
   const texts = listen(lab, () => trail);
+  // With every replica down, no event may be left, and then a press lets no time pass.
+  const hasEvents = () => lab.simulation.dueAt() !== undefined;
   const stepTo = (us: number) => {
-    while (lab.simulation.nowUs < us || controller.tour.pacer?.isUpToDate === false) {
+    const isEarly = () => lab.simulation.nowUs < us && hasEvents();
+    while (isEarly() || controller.tour.pacer?.isUpToDate === false) {
       press(lab);
     }
   };
   controller.pace.speed = 1 / 2;
-  for (const seed of seeds(EVERY_CASE ? 21 : 4, 1)) {
+  // With the last seed, a redirect waits for the disk of a deposed leader.
+  for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), 730_220]) {
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     trail = `seed ${seed}:`;
@@ -250,8 +263,8 @@ test("stepping gets the same sentences as playing, by hand and from the link", {
       controller.say("");
       lab.drawFrame();
       stepTo(now_us + 1 + below(2_000_000));
-      // An action would drop the sentences that still wait.
-      while (controller.tour.pacer?.hasWaitingFacts) {
+      // An action would drop the sentences that still wait. A link holds only the action's moment, so it keeps them.
+      while (hasMoreToSay(lab)) {
         press(lab);
       }
     }

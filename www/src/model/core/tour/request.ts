@@ -138,8 +138,8 @@ export class RequestReporter implements Reporter {
     if (sent) {
       this.#deadlineUs = sent.view.sent_us + this.#timeoutUs;
     }
-    // If the time of the next attempt is unknown, a frame must be too short for its message to arrive unseen.
-    const retryUs = asked === undefined ? undefined : this.#deadlineUs;
+    // If the time of the next attempt or reply is unknown, a frame must be too short for its message to arrive unseen.
+    const retryUs = asked === undefined || awaitsDisk(view, asked) ? undefined : this.#deadlineUs;
     this.stopsUs = [retryUs ?? view.now_us + USUAL_LATENCY_US / 2];
     const isNewSituation = notices.some(
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
@@ -282,9 +282,13 @@ function waitOf(
     return { kind: "still_travels", replica: orphan.from };
   }
   const replica = view.replicas[(asked ?? 0) - 1];
-  const isDown = replica?.status !== "running";
-  // The answer may only be waiting for a disk.
-  return replica && (isDown || !replica.writing)
-    ? { kind: "unanswered", replica: replica.id, isDown }
+  return replica && !awaitsDisk(view, replica.id)
+    ? { kind: "unanswered", replica: replica.id, isDown: replica.status !== "running" }
     : undefined;
+}
+
+/** True if a replica's reply may only be waiting for its disk. */
+function awaitsDisk({ replicas }: View, id: number): boolean {
+  const replica = replicas[id - 1];
+  return replica?.status === "running" && replica.writing;
 }
