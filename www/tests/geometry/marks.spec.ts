@@ -79,3 +79,49 @@ test("only a slow disk says that it is writing", () => {
   });
   expect(writing).toEqual([false, true]);
 });
+
+test("a disk that turns slow after a vote says so at its next write", () => {
+  const world = started({ replicas: 3 });
+  const details = new DetailCache((look) => look(world));
+  const nextWrite = () => {
+    while (world.replica(1, 0).view.writing) {
+      runFor(world, 100);
+    }
+    while (!world.replica(1, 0).view.writing) {
+      runFor(world, 100);
+    }
+    const frame = {
+      view: world.view(),
+      messages: world.messages(),
+      nowUs: world.nowUs,
+      recent: [],
+    };
+    return sceneOf(frame, details).replicas[0]?.isWriting;
+  };
+  const vote = nextWrite();
+  world.apply({ set_disk: { replica: 1, disk: { write_latency: { fixed: { us: 100_000 } } } } });
+  expect([vote, nextWrite()]).toEqual([false, true]);
+  world.free();
+});
+
+test("an empty log outlines only the place of entry 1", () => {
+  const world = started({ replicas: 3 });
+  world.apply({ isolate: { replica: 3 } });
+  const outlines = [2, 100].map((puts) => {
+    for (let left = puts; left > 0; left -= 1) {
+      world.apply({ request: { operation: { put: { key: "x", value: "1" } } } });
+      runFor(world, 100_000);
+    }
+    const scene = sceneNow(runFor(world, 2_000_000));
+    const { inks, grid } = draw("empty log", STAGE, ARRANGEMENTS.ring, scene);
+    const { strip = { x: 0, y: 0, w: 0, h: 0 }, columns = [] } = grid?.rowOf(3) ?? {};
+    const shapes = inks.filter(({ mark }) => mark.kind === "shape" && !mark.fill);
+    return columns
+      .filter(({ x, w }) =>
+        shapes.some(({ box }) => box.w < strip.w && isIn(middleOf({ ...strip, x, w }), box)),
+      )
+      .map(({ index }) => index);
+  });
+  world.free();
+  expect(outlines).toEqual([[1], []]);
+});

@@ -126,8 +126,10 @@ export function drawOwnRow(
   if (content.isEmpty) {
     // The outline of the first cell shows where entries will go.
     const w = Math.min(SLOT_ASPECT * strip.h, strip.w / 3);
-    const slot = boxOf(row, 1) ?? { ...strip, w };
-    brush.box(slot.x + 0.5, slot.y + 0.5, slot.w - 1, slot.h - 1, slot.h / 6).stroke(line);
+    const slot = row.columns.length === 0 ? { ...strip, w } : boxOf(row, 1);
+    if (slot) {
+      brush.box(slot.x + 0.5, slot.y + 0.5, slot.w - 1, slot.h - 1, slot.h / 6).stroke(line);
+    }
   }
   const snapshot = boxOf(row, 1, content.replaced);
   let end = strip.x;
