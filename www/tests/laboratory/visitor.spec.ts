@@ -75,8 +75,15 @@ function actionsOf(
   };
 }
 
+const pair = (operation: Operation) => "put" in operation && `x = ${operation.put.value}`;
+
+/** Returns the pair of the latest request. Without a majority, the form's own put may be handed over directly too. */
+function lastPair(notices: readonly Notice[]) {
+  const action = notices.map(actionIn).findLast((action) => action && "request" in action);
+  return action && "request" in action && pair(action.request.operation);
+}
+
 function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
-  const pair = (operation: Operation) => "put" in operation && `x = ${operation.put.value}`;
   const waiting = lab.view.clients[0]?.current?.operation;
   if (waiting) {
     return new RegExp(pair(waiting) ? `^Saving ${pair(waiting)} ` : "^Reading x ");
@@ -92,7 +99,7 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
         .replica(id, 1000)
         .entries.some(({ index, command }) => index <= commit_index && command?.client === client),
     );
-    return what ? new RegExp(`^${isCommitted ? "Committed" : "Sent"} x = direct`) : /^$/;
+    return what ? new RegExp(`^${isCommitted ? "Committed" : "Sent"} ${lastPair(notices)}`) : /^$/;
   }
   const last = what.answered;
   if (typeof last.answer === "object" && "value" in last.answer) {
@@ -120,7 +127,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
     expect(line, trail).toBe(factText({ kind: "opening" }));
   } else if (actions.some((action) => "deliver" in action || "leave" in action)) {
     // The actions of “Put here” are one event for the reader.
-    expect(line, trail).toContain("put x = direct");
+    expect(line, trail).toContain(`put ${lastPair(notices)}`);
   } else {
     expect(
       latest.map((notice) => textIn(outcomeText(notice))),
