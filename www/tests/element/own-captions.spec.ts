@@ -47,7 +47,7 @@ const running = ({ replicas }: View) => replicas.filter(({ status }) => status =
 const roles = (view: View) => running(view).map(({ role }) => role);
 
 test(
-  "a put's step ends with full stores, a crash's before the campaign, and an election's at the victory",
+  "a put's step ends with full stores, a crash's before the campaign, and an election's with its leader",
   withLearner((learner) => {
     const { captions, link } = record(learner, { seed: 7 }, [
       [1_000_000, put("1")],
@@ -66,6 +66,22 @@ test(
     // Without a caption of its own, the election is a consequence of the crash.
     const [, , , failover] = play(learner, link, captions.toSpliced(4, 1));
     expect(failover && roles(failover.last)).toContain("leader");
+  }),
+);
+
+test(
+  "an election's step shows the consequences that had to wait for a new leader",
+  withLearner((learner) => {
+    const { captions, link } = record(learner, { seed: 7 }, [
+      [1_000_000, { isolate: { replica: "leader" } }],
+      [0, put("1")],
+      [10_000_000, { heal_all: {} }],
+    ]);
+    const [, , , write, election] = play(learner, link, captions);
+    expect(captions[4]?.key).toContain("leader_elected");
+    expect(write?.last.clients[0]?.current).toBeDefined();
+    expect(election?.last.clients[0]?.current).toBeUndefined();
+    expect(election?.last.replicas.map(({ keys }) => keys).sort()).toEqual([0, 1, 1, 1, 1]);
   }),
 );
 
@@ -135,6 +151,7 @@ function checkRandomRun(learner: Learner, seed: number): void {
   // Every other author removes some captions.
   const kept = captions.filter(({ key }) => key === "end" || seed % 2 === 0 || draw(3) > 0);
   const played = play(learner, link, kept);
+  const actionsUs = (recording.interventions ?? []).map(({ at_us }) => at_us);
   inCopy(recording, seed, (world) => {
     const notices: Notice[] = [];
     while (world.proceedUntil(captions.at(-1)?.at_us ?? 0, 100) > 0) {
@@ -150,14 +167,13 @@ function checkRandomRun(learner: Learner, seed: number): void {
       const { first, last } = played[index] as (typeof played)[number];
       const label = `seed ${seed}: ${key}`;
       const previousUs = played[index - 1]?.last.now_us ?? 0;
-      if (victory || key === "start") {
-        // An action in the middle of a campaign has its own step first.
-        expect([first.now_us, last.now_us], label).toEqual([Math.max(beginsUs, previousUs), at_us]);
-        continue;
-      }
+      const causeUs = actionsUs.findLast((us) => us <= at_us) ?? -Infinity;
       const nextUs = Math.min(...subjects.slice(index + 1).map((later) => later.beginsUs));
-      const limitUs = Math.max(at_us, Math.min(nextUs - 1, at_us + STEP_US_MAX));
-      expect(first.now_us, label).toBe(at_us);
+      const endUs = key === "start" ? 0 : Math.min(nextUs - 1, causeUs + STEP_US_MAX);
+      const limitUs = Math.max(at_us, endUs);
+      // An action in the middle of a campaign has its own step first.
+      expect(first.now_us, label).toBe(victory ? Math.max(beginsUs, previousUs) : at_us);
+      expect(last.now_us, label).toBeGreaterThanOrEqual(at_us);
       expect(last.now_us, label).toBeLessThanOrEqual(limitUs);
       playedTo(world, last.events);
       goOn(world, limitUs);

@@ -22,7 +22,7 @@ export interface Caption {
   readonly text: string;
   /** The moment of the action or the campaign, at which the step begins. The run's start and end have none. */
   readonly from_us?: number;
-  /** The moments by which each consequence of an action has occurred, in order. */
+  /** The moments by which each later consequence of the latest action has occurred, in order. */
   readonly changesUs?: readonly number[];
 }
 
@@ -57,9 +57,10 @@ export function suggestedCaptions(run: RunningWorld): Caption[] {
     const stoppedUs = violation?.at_us ?? Infinity;
     const leaders = electionsAmong(marks, world);
     const reached = actions.filter(({ at_us }) => at_us <= stoppedUs);
+    const actionsUs = reached.map(({ at_us }) => at_us);
     const changesUs = changesAfter(
       playedTo(world, 0),
-      reached.map(({ at_us }) => at_us),
+      actionsUs,
       leaders.map(({ from_us }) => from_us),
       Math.min(untilUs, stoppedUs),
     );
@@ -67,19 +68,18 @@ export function suggestedCaptions(run: RunningWorld): Caption[] {
     // The sort is stable, so an election stays before an action that was made at its very moment.
     return [
       { key: "start", at_us: 0, text: words.run_starts },
-      ...leaders,
-      ...reached.map((action) => ({
-        ...action,
-        changesUs: changesUs.filter(
-          (us) => us > action.at_us && us <= action.at_us + CONSEQUENCES_US,
-        ),
-      })),
+      ...[...leaders, ...reached].map((caption) => {
+        // An answer or a repair may have to wait for an election, whose step then shows it.
+        const causeUs = Math.max(...actionsUs.filter((us) => us <= caption.at_us));
+        const isConsequence = (us: number) => us > caption.at_us && us <= causeUs + CONSEQUENCES_US;
+        return { ...caption, changesUs: changesUs.filter(isConsequence) };
+      }),
       { key: "end", at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
     ].sort((a, b) => a.at_us - b.at_us);
   });
 }
 
-/** Makes a step of each caption. An action's step includes its consequences, until another step begins. */
+/** Makes a step of each caption. A step includes the latest action's consequences, until another step begins. */
 export function stepsOf(captions: readonly Caption[]): Step[] {
   let previousUs = 0;
   return captions.map((caption, index) => {
