@@ -137,6 +137,25 @@ test("on paper a light picture replaces the controls, unless the author has give
   await expect(page.locator("#own .printout")).toBeEmpty();
 });
 
+test("a captioned run prints no buttons, and no caption of another moment under its author's picture", async ({
+  page,
+}) => {
+  const link = await call(await withValue(page), ({ link }) => link ?? "");
+  const lesson = { title: "Mine", steps: [{ say: "First." }, { say: "Then.", at_us: 500_000 }] };
+  const picture = '<svg><text y="20">My picture.</text></svg>';
+  await page.setViewportSize({ width: 1280, height: 2000 });
+  await rehost(
+    page,
+    snippet("mdbook", { link, lesson }) + snippet("mdbook", { link, lesson, picture }),
+  );
+  const captions = page.getByText("First.").filter({ visible: true });
+  await expect(captions).toHaveCount(2);
+  await page.emulateMedia({ media: "print" });
+  await expect(page.getByText("My picture.")).toBeVisible();
+  await expect(captions).toHaveCount(1);
+  await expect(page.locator("raft-guide .act button:visible")).toHaveCount(0);
+});
+
 test("a saved SVG and PNG look like the stage, in its layout and colours", async ({ page }) => {
   const pixels = (png: Buffer) =>
     sharp(png).resize(200, 120, { fit: "fill" }).removeAlpha().raw().toBuffer();

@@ -353,4 +353,10 @@ export const guideStyles = css`
       line-height: 1.35;
     }
   }
+  @media print {
+    .act,
+    .dots {
+      display: none;
+    }
+  }
 `;
