@@ -2,6 +2,8 @@
 import type { Locator, Page } from "@playwright/test";
 import { marked } from "marked";
 import failover from "../../../src/sim/scenario/shipped/330-failover.json" with { type: "json" };
+import words from "../../../src/text/en/controls.json" with { type: "json" };
+import { say } from "../../src/base/text/say.js";
 import { type System, snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
 import { boxOf } from "../looks.js";
@@ -125,6 +127,14 @@ test("the browser asks before a reload discards the author's text", async ({ pag
   // The text has left the page with its cluster.
   await cluster.evaluate((element) => element.remove());
   expect(await asks()).toBe(false);
+});
+
+test("the advice on the script fits the publishing system", async ({ page }) => {
+  const { dialog } = await actAndEmbed(page);
+  const files = "raftarium.js";
+  await expect(dialog).toContainText(say(words.embed_script, { files }));
+  await dialog.getByRole("combobox").selectOption("mdBook");
+  await expect(dialog).toContainText(say(words.embed_site_script, { files }));
 });
 
 test("another seed starts with new captions", async ({ page }) => {

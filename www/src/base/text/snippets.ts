@@ -124,6 +124,11 @@ export function filesFor(system: System, hasSite: boolean): string[] {
   }
 }
 
+/** True if the system loads the script for all its pages, so that the snippet has no script tag. */
+export function loadsScript(system: System): boolean {
+  return ["mdbook", "sphinx", "reveal"].includes(system);
+}
+
 /** True if the system's snippet can include a fallback picture. */
 export function takesPicture(system: System): boolean {
   return !["iframe", "sandbox", "jupyter", "npm"].includes(system);

@@ -9,6 +9,7 @@ import {
   type Embedding,
   filesFor,
   LIGHT_ARCHIVE,
+  loadsScript,
   SYSTEMS,
   type System,
   snippet,
@@ -138,9 +139,10 @@ function advice(system: System, site: string | undefined) {
   if (file === undefined) {
     return nothing;
   }
+  const placing = loadsScript(system) ? words.embed_site_script : words.embed_script;
   const text =
     file === LIGHT_ARCHIVE
       ? words.embed_light
-      : shown(words.embed_script, { files: html`<code>${files.join(", ")}</code>` });
+      : shown(placing, { files: html`<code>${files.join(", ")}</code>` });
   return html`${text} ${site && html`<a href=${new URL(file, site).href} download>${shown(words.embed_load, { file: html`<code>${file}</code>` })}</a>`}`;
 }
