@@ -177,7 +177,13 @@ function checkRandomRun(learner: Learner, seed: number): void {
       expect(last.now_us, label).toBeLessThanOrEqual(limitUs);
       playedTo(world, last.events);
       goOn(world, limitUs);
-      expect(picture(last), label).toEqual(picture(world.view()));
+      const leads = (view: View) =>
+        running(view).some(({ role, term }) => role === "leader" && term === victory.term);
+      expect(!victory || leads(last), label).toBe(true);
+      // An election's step ends early if its winner stops leading.
+      if (!victory || leads(world.view())) {
+        expect(picture(last), label).toEqual(picture(world.view()));
+      }
     }
   });
 }
@@ -186,7 +192,8 @@ test(
   "each step of a random run shows its own action or election, and no later one",
   { tag: "@wide" },
   withLearner((learner) => {
-    for (const seed of seeds(EVERY_CASE ? 300 : 20, 1)) {
+    // With the last seed, a winner stops leading before the next caption.
+    for (const seed of [...seeds(EVERY_CASE ? 300 : 20, 1), 73]) {
       checkRandomRun(learner, seed);
     }
   }),

@@ -7,6 +7,12 @@ export const CONSEQUENCES_US = 5_000_000;
 /** The time between two looks at the cluster. A look at each event would keep the author waiting. */
 const LOOK_US = 50_000;
 
+interface Change {
+  readonly atUs: number;
+  /** The terms whose leaders still lead at this moment. */
+  readonly ledTerms: readonly number[];
+}
+
 /**
  * Plays a world from its start, up to `untilUs` at most. Returns the moments after its actions at which
  * the cluster differs from the look before, in order. An action itself is such a difference.
@@ -16,7 +22,7 @@ export function changesAfter(
   actionsUs: readonly number[],
   campaignsUs: readonly number[],
   untilUs: number,
-): number[] {
+): Change[] {
   // A step may have to end just before an action or a campaign, or where the run stops.
   const looksUs = new Set([untilUs, ...[...actionsUs, ...campaignsUs].map((us) => us - 1)]);
   for (const actionUs of actionsUs) {
@@ -27,20 +33,22 @@ export function changesAfter(
     }
     looksUs.add(endUs);
   }
-  const changesUs: number[] = [];
+  const changes: Change[] = [];
   let seen = "";
   for (const lookUs of [...looksUs]
     .filter((us) => us >= 0 && us <= untilUs)
     .sort((a, b) => a - b)) {
     goOn(world, lookUs);
     const actions = actionsUs.filter((us) => us <= lookUs).length;
-    const now = JSON.stringify([actions, outline(world.view())]);
+    const view = world.view();
+    const now = JSON.stringify([actions, outline(view)]);
     if (now !== seen) {
-      changesUs.push(lookUs);
+      const leaders = view.replicas.filter((it) => it.role === "leader" && it.status !== "crashed");
+      changes.push({ atUs: lookUs, ledTerms: leaders.map(({ term }) => term) });
     }
     seen = now;
   }
-  return changesUs;
+  return changes;
 }
 
 /** Leaves out the terms and the votes, since a candidate that cannot win changes them for ever. */

@@ -58,22 +58,26 @@ export function suggestedCaptions(run: RunningWorld): Caption[] {
     const leaders = electionsAmong(marks, world);
     const reached = actions.filter(({ at_us }) => at_us <= stoppedUs);
     const actionsUs = reached.map(({ at_us }) => at_us);
-    const changesUs = changesAfter(
+    const changes = changesAfter(
       playedTo(world, 0),
       actionsUs,
       leaders.map(({ from_us }) => from_us),
       Math.min(untilUs, stoppedUs),
     );
-    const lastUs = Math.max(wantedUs, changesUs.at(-1) ?? 0, leaders.at(-1)?.at_us ?? 0);
+    const lastUs = Math.max(wantedUs, changes.at(-1)?.atUs ?? 0, leaders.at(-1)?.at_us ?? 0);
+    const consequencesUs = (atUs: number, among = changes) => {
+      const endUs = Math.max(...actionsUs.filter((us) => us <= atUs)) + CONSEQUENCES_US;
+      return among.map((change) => change.atUs).filter((us) => us > atUs && us <= endUs);
+    };
     // The sort is stable, so an election stays before an action that was made at its very moment.
     return [
       { key: "start", at_us: 0, text: words.run_starts },
-      ...[...leaders, ...reached].map((caption) => {
-        // An answer or a repair may have to wait for an election, whose step then shows it.
-        const causeUs = Math.max(...actionsUs.filter((us) => us <= caption.at_us));
-        const isConsequence = (us: number) => us > caption.at_us && us <= causeUs + CONSEQUENCES_US;
-        return { ...caption, changesUs: changesUs.filter(isConsequence) };
+      // An answer or a repair may have to wait for an election. That step shows it while its winner leads.
+      ...leaders.map(({ term, ...election }) => {
+        const whileLeading = changes.filter(({ ledTerms }) => ledTerms.includes(term));
+        return { ...election, changesUs: consequencesUs(election.at_us, whileLeading) };
       }),
+      ...reached.map((action) => ({ ...action, changesUs: consequencesUs(action.at_us) })),
       { key: "end", at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
     ].sort((a, b) => a.at_us - b.at_us);
   });
@@ -110,6 +114,6 @@ function electionsAmong(marks: readonly Notice[], world: Simulation) {
         ({ what }) => "election_started" in what && what.election_started.replica === replica,
       );
     const text = say(words.new_leader, { replica: replicaName(replica), term });
-    return { key: JSON.stringify(what), at_us, from_us: campaign?.at_us ?? at_us, text };
+    return { key: JSON.stringify(what), at_us, from_us: campaign?.at_us ?? at_us, text, term };
   });
 }
