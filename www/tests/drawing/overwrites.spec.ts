@@ -62,6 +62,20 @@ test("the word stays while paused, and belongs to its moment after a seek", ({ l
   expect(counts).toEqual([0, 1, 0]);
 });
 
+test("an entry that is appended and overwritten between two frames is named", ({ lab }) => {
+  lab.open({ replicas: 3, seed: 1 }, 1_000_000);
+  const stale = lab.view.leader ?? 0;
+  const overwrites = new Overwrites();
+  overwrites.see(lab.controller);
+  lab.apply({ isolate: { replica: stale } });
+  lab.apply({ mislead: { client: 1, replica: stale } });
+  lab.apply({ request: { operation: { put: { key: "x", value: "1" } } } });
+  lab.goTo(3_000_000);
+  lab.apply({ rejoin: { replica: stale } });
+  lab.playUntil(() => lab.view.counters.truncations > 0);
+  expect(overwrites.see(lab.controller)).toMatchObject([{ replica: stale, first: 2, last: 2 }]);
+});
+
 test("a flaw's truncation that drops nothing names no entry", ({ lab }) => {
   lab.open({ replicas: 3, seed: 1, flaw: "snapshot-drops-tail" }, 1_000_000);
   const overwrites = new Overwrites();

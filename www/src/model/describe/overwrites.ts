@@ -3,6 +3,7 @@
  * lasts for wall time, whatever the speed and the narrator do to virtual time.
  */
 import type { View } from "../../../pkg/raftarium.js";
+import { hasBug } from "../../base/wasm/rules.js";
 import type { Overwrite } from "../../picture/scene/scene.js";
 import type { Controller } from "../core/controller.js";
 import type { Frame } from "../core/session.js";
@@ -55,15 +56,20 @@ export class Overwrites {
 }
 
 /** Returns the overwrites since the view `before`. After a jump, returns those that playing would still show. */
-function newIn({ recent, nowUs }: Frame, before: View | undefined, speed: number): Overwrite[] {
+function newIn(
+  { view, recent, nowUs }: Frame,
+  before: View | undefined,
+  speed: number,
+): Overwrite[] {
   const sinceUs = Math.max(STORY_US, before ? 0 : nowUs - lifeUs("truncated", speed));
   return recent.flatMap(({ event, at_us, what }) => {
     if (!("log_truncated" in what) || at_us <= sinceUs || event <= (before?.events ?? 0)) {
       return [];
     }
     const { replica, last_index: kept } = what.log_truncated;
-    // The notice does not say where the log ended, and some flaws cause it although they drop nothing.
-    const last = before?.replicas[replica - 1]?.log.last_index ?? kept + 1;
+    // The notice does not say where the log ended. A correct replica has dropped an entry, but a flawed one may not.
+    const seen = before?.replicas[replica - 1]?.log.last_index ?? kept + 1;
+    const last = hasBug(view) ? seen : Math.max(seen, kept + 1);
     return last > kept ? { replica, first: kept + 1, last } : [];
   });
 }
