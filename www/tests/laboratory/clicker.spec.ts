@@ -211,7 +211,7 @@ function listen(lab: Laboratory, trail: () => string): string[] {
   return texts;
 }
 
-/** True if a sentence, or a note that the run has not had yet, would follow the one on screen at once. */
+/** True if a waiting sentence or a new note would follow the shown sentence at once. */
 function hasMoreToSay({ controller, simulation, view }: Laboratory): boolean {
   const { pacer } = controller.tour;
   const told = controller.state.told?.map(({ fact }) => fact.kind);

@@ -222,10 +222,11 @@ function diskOf(view: View, replica: ReplicaView, details: DetailCache): Disk {
 }
 
 /** True if a replica's disk is slow. The core is asked once for each write. */
-function isSlow({ id, term, log, durable_index }: ReplicaView, details: DetailCache): boolean {
+function isSlow(replica: ReplicaView, details: DetailCache): boolean {
+  const { id, term, voted_for, log, durable_index } = replica;
   return details.kept(
     `slow ${id}`,
-    `${term} ${durable_index} ${log.last_index}`,
+    `${term} ${voted_for} ${durable_index} ${log.last_index}`,
     (world) => world.replica(id, 0).disk.write_us_max >= SLOW_US,
   );
 }

@@ -70,6 +70,7 @@ export class RequestReporter implements Reporter {
     }
     this.#noteAttempt(current, change);
     const { hop, followedMessages } = this.#finder.locate(world, view, flight);
+    this.stopsUs = [this.#stopUs(hop, current, view)];
     const decisions = this.#decisions(current, change);
     const orphans = hop ? [] : this.#orphans(change);
     const found = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
@@ -94,6 +95,12 @@ export class RequestReporter implements Reporter {
       return this.#mentions.tryAdd(["routine"]) ? [{ kind: "routine", operation }] : [];
     }
     return steps.map((fact) => ({ ...fact, operation }));
+  }
+
+  /** If the time of the next attempt or reply is unknown, a frame must be too short for its message to arrive unseen. */
+  #stopUs(hop: Hop | undefined, { asked }: RequestView, view: View): number {
+    const isUnknown = asked === undefined || (!hop && awaitsDisk(view, asked));
+    return (isUnknown ? undefined : this.#deadlineUs) ?? view.now_us + USUAL_LATENCY_US / 2;
   }
 
   #noteLoss({ notices }: Change): void {
@@ -123,7 +130,7 @@ export class RequestReporter implements Reporter {
       : [];
   }
 
-  #noteAttempt({ attempts, asked }: RequestView, { before, view, notices, flight }: Change): void {
+  #noteAttempt({ attempts }: RequestView, { before, view, notices, flight }: Change): void {
     const { client, sequence } = this.#request;
     const was = clientIn(before, client)?.current;
     if (was?.sequence === sequence && was.attempts < attempts) {
@@ -138,9 +145,6 @@ export class RequestReporter implements Reporter {
     if (sent) {
       this.#deadlineUs = sent.view.sent_us + this.#timeoutUs;
     }
-    // If the time of the next attempt or reply is unknown, a frame must be too short for its message to arrive unseen.
-    const retryUs = asked === undefined || awaitsDisk(view, asked) ? undefined : this.#deadlineUs;
-    this.stopsUs = [retryUs ?? view.now_us + USUAL_LATENCY_US / 2];
     const isNewSituation = notices.some(
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
     );
