@@ -142,17 +142,20 @@ test("a captioned run prints no buttons, and no caption of another moment under 
 }) => {
   const link = await call(await withValue(page), ({ link }) => link ?? "");
   const lesson = { title: "Mine", steps: [{ say: "First." }, { say: "Then.", at_us: 500_000 }] };
+  const about = "All captions.";
   const picture = '<svg><text y="20">My picture.</text></svg>';
   await page.setViewportSize({ width: 1280, height: 2000 });
   await rehost(
     page,
-    snippet("mdbook", { link, lesson }) + snippet("mdbook", { link, lesson, picture }),
+    snippet("mdbook", { link, lesson, about }) +
+      snippet("mdbook", { link, lesson, about, picture }),
   );
   const captions = page.getByText("First.").filter({ visible: true });
   await expect(captions).toHaveCount(2);
   await page.emulateMedia({ media: "print" });
   await expect(page.getByText("My picture.")).toBeVisible();
   await expect(captions).toHaveCount(1);
+  await expect(page.getByText("All captions.").filter({ visible: true })).toHaveCount(2);
   await expect(page.locator("raft-guide .act button:visible")).toHaveCount(0);
 });
 

@@ -40,8 +40,8 @@ export const printLayout = css`
     .instead.picture ~ .laboratory {
       display: none;
     }
-    /* The current step's text would contradict a picture of another moment. */
-    .instead.picture ~ .guided raft-guide,
+    /* The current caption would contradict a picture of another moment. A task is still printed. */
+    .instead.picture ~ [data-brief] raft-guide,
     /* The texts of a cluster that is not in memory are empty, and would contradict its picture. */
     [data-asleep] ~ .cluster :is(.sides, raft-guide) {
       display: none;

@@ -53,7 +53,10 @@ export function snippet(system: System, embedding: Embedding): string {
   const { link, lesson, picture, site, script = "raftarium.js" } = embedding;
   const about = escaped(embedding.about || words.embed_absent, MARKUP);
   const loader = `<script src="${script}" defer></script>`;
-  const tag = (inner = `<p>${about}</p>`, paused = "paused") => {
+  const paragraph = `<p>${about}</p>`;
+  const tag = (figure: string | undefined, paused = "paused") => {
+    // A handout needs its author's captions, whereas a picture says more than a run's description.
+    const inner = figure && lesson ? `${figure}\n${paragraph}` : (figure ?? paragraph);
     const attributes = lesson
       ? `parts="guide" scenario='${lessonAttribute(link, lesson)}'`
       : `link="${link}" level="steps" ${paused}`;
@@ -124,9 +127,9 @@ export function filesFor(system: System, hasSite: boolean): string[] {
   }
 }
 
-/** True if the system loads the script for all its pages, so that the snippet has no script tag. */
-export function loadsScript(system: System): boolean {
-  return ["mdbook", "sphinx", "reveal"].includes(system);
+/** True if the system's configuration names `raftarium.js`, which therefore does not lie beside a page. */
+export function configuresScript(system: System): boolean {
+  return ["mdbook", "sphinx"].includes(system);
 }
 
 /** True if the system's snippet can include a fallback picture. */

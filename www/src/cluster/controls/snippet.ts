@@ -6,10 +6,10 @@ import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import embed from "../../../../src/text/en/embed.json" with { type: "json" };
 import { shown } from "../../base/text/say.js";
 import {
+  configuresScript,
   type Embedding,
   filesFor,
   LIGHT_ARCHIVE,
-  loadsScript,
   SYSTEMS,
   type System,
   snippet,
@@ -139,7 +139,7 @@ function advice(system: System, site: string | undefined) {
   if (file === undefined) {
     return nothing;
   }
-  const placing = loadsScript(system) ? words.embed_site_script : words.embed_script;
+  const placing = configuresScript(system) ? words.embed_site_script : words.embed_script;
   const text =
     file === LIGHT_ARCHIVE
       ? words.embed_light
