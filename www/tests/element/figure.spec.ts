@@ -156,7 +156,7 @@ test("a captioned run prints no buttons, and no caption of another moment under 
   await expect(page.getByText("My picture.")).toBeVisible();
   await expect(captions).toHaveCount(1);
   await expect(page.getByText("All captions.").filter({ visible: true })).toHaveCount(2);
-  await expect(page.locator("raft-guide .act button:visible")).toHaveCount(0);
+  await expect(page.locator("raft-guide :is(button, .dots):visible")).toHaveCount(0);
 });
 
 test("a saved SVG and PNG look like the stage, in its layout and colours", async ({ page }) => {

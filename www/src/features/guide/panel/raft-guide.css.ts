@@ -355,7 +355,7 @@ export const guideStyles = css`
   }
   @media print {
     .act,
-    .dots {
+    .where > .dots {
       display: none;
     }
   }
