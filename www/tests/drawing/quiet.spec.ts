@@ -120,7 +120,7 @@ test("the first put repeats at most 250 moments, and takes no longer for that", 
 test("a cluster gets no frame while it is paused, at rest or hidden", ({ lab }) => {
   const { controller } = lab;
   const screen = new Screen(lab);
-  controller.tour.room = { line: "reserved", isNarrow: false, ends: true };
+  controller.tour.room = { line: "reserved", ends: true };
   lab.open("failover");
   screen.pass(1);
   expect(screen.pass(5), "paused").toHaveLength(0);

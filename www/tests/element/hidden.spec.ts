@@ -60,7 +60,8 @@ test("a slide may be hidden and shown by a style alone", async ({ page }) => {
   await call(cluster, (element) => element.pause());
   await afterTimers(page, 1000);
   await page.locator("#hide").check();
-  await call(cluster, (element) => element.play());
+  // Like the reader's own “Play”, this is no call of the element.
+  await call(cluster, ({ controller }) => controller.play());
   await expectStill(page, cluster);
   await page.locator("#hide").uncheck();
   await expectRunning(cluster);
@@ -78,5 +79,23 @@ test("a page may keep its cluster transparent until `raft-ready`", async ({ page
     return element.simulation?.nowUs;
   });
   expect(startedUs).toBe(0);
+  await expectRunning(cluster);
+});
+
+test("a script's call lets a transparent cluster run, until it is next shown", async ({ page }) => {
+  const cluster = await host(page, TAG);
+  const answer = await page.evaluate(() => {
+    const element = document.createElement("raft-cluster");
+    element.style.opacity = "0";
+    element.speed = 1;
+    document.body.replaceChildren(element);
+    return element.put("x", "1");
+  });
+  expect(answer).toBe("written");
+  await cluster.evaluate(({ style }) => Object.assign(style, { opacity: "1" }));
+  await afterTimers(page, 100);
+  await cluster.evaluate(({ style }) => Object.assign(style, { visibility: "hidden" }));
+  await expectStill(page, cluster);
+  await call(cluster, (element) => element.play());
   await expectRunning(cluster);
 });

@@ -1,11 +1,14 @@
 /** “Step forward” and “Step back” while the narrator is on. */
 import type { Action } from "../../pkg/raftarium.js";
+import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import type { Fact } from "../../src/model/core/tour/facts.js";
 import { notesAfter } from "../../src/model/core/tour/notes.js";
+import { pictureFor } from "../../src/model/describe/tour-picture.js";
 import { expect } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
+import { textsIn } from "../rendered.js";
 import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectTrueFact } from "./reader.js";
@@ -110,17 +113,64 @@ test("a press crosses the quiet time before a later action", ({ lab }) => {
   expect(seconds).toBeLessThan(12);
 });
 
-test("without a later action, a press takes a single step, or waits two election timeouts", ({
+test("if only heartbeats follow, a press says so at once, and “Step back” has the last sentence", ({
   lab,
 }) => {
+  const { controller } = lab;
   begin(lab);
-  press(lab);
-  expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
-  lab.controller.attempt({ crash: { replica: 4 } });
+  lab.apply(CRASH);
+  pressUntil(lab, "no_op");
+  for (const _ of [1, 2, 3]) {
+    expect(press(lab).seconds).toBeLessThan(0.6);
+    expect(controller.state.statusLine?.kind).toBe("nothing_follows");
+  }
+  pressBack(lab);
+  expect([controller.state.line?.fact?.kind, controller.state.status]).toEqual(["no_op", ""]);
+});
+
+test("a stepped figure ends like a played one, and a script's request is then answered", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  controller.tour.room = { line: "reserved", ends: true };
+  const actions = [{ at_us: 500_000, do: CRASH }];
+  for (const source of ["failover", { seed: 1, replicas: 5, actions }]) {
+    controller.pace.speed = FIRST_SPEED;
+    lab.open(source);
+    let last: string | undefined;
+    for (let left = 30; left > 0 && !controller.state.isResting; left -= 1) {
+      last = controller.state.line?.text;
+      press(lab);
+    }
+    const end = () => [
+      lab.digest,
+      controller.state.line?.text,
+      textsIn(lab.render(RaftNow), "button"),
+    ];
+    const first = end();
+    expect(first.slice(1)).toEqual([last, ["Start again"]]);
+    press(lab);
+    expect(end()).toEqual(first);
+    pressBack(lab);
+    press(lab);
+    expect(end().slice(1)).toEqual(first.slice(1));
+    void controller.ask(PUT);
+    for (let frame = 0; frame < 100; frame += 1) {
+      lab.drawFrame();
+    }
+    expect(controller.session.awaited).toBe(false);
+  }
+});
+
+test("the form does not ask a reader who steps to press “Play”", ({ lab }) => {
+  begin(lab);
+  lab.submit(PUT);
   lab.drawFrame();
-  const { now_us } = lab.view;
-  press(lab);
-  expect(lab.view.now_us - now_us).toBe(600_000);
+  expect(lab.answer).toContain("press Play");
+  for (const move of [press, press, pressBack]) {
+    move(lab);
+    expect(lab.answer).toMatch(/^Saving(?!.*Play)/);
+  }
 });
 
 test("“Play”, “Skip” and a script's request end a press, and the run goes on", ({ lab }) => {
@@ -171,7 +221,7 @@ test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) 
   lab.apply({ isolate: { replica: 4 } });
   const cut = lab.view.events;
   lab.goTo(5_000_000);
-  lab.controller.tour.room = { line: "reserved", isNarrow: false };
+  lab.controller.tour.room = { line: "reserved" };
   expect(pressBack(lab)).toBe(cut);
   const lengths = [1, 2, 3, 4, 5].map(() => {
     pressBack(lab);
@@ -180,21 +230,101 @@ test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) 
   expect(lengths).toEqual([5, 4, 3, 2, 1]);
 });
 
-test("“Step back” visits the start of each sentence, which the next press plays again", ({
+/** Returns what a reader sees and hears after a press. */
+function slideOf(lab: Laboratory) {
+  const { controller } = lab;
+  const { run, frame, state } = controller;
+  const setting = { parts: undefined, reducedMotion: false };
+  const { scene, look } =
+    (run && frame && pictureFor(controller)(controller, run, frame, setting)) ?? {};
+  return {
+    text: state.line?.text,
+    digest: lab.digest,
+    us: lab.view.now_us,
+    marks: look?.marks?.about,
+    lit: scene?.messages
+      .filter((it) => look?.spotlight?.lights(it))
+      .map(({ id, label }) => [id, label]),
+  };
+}
+
+/** Returns a run with random actions. Even seeds have captions, and two of every four have a workload. */
+function randomRun(seed: number) {
+  const below = generator(seed);
+  const replicas = 3 + below(3);
+  const choices = (): Action[] => [
+    { crash: { replica: "leader" } },
+    { isolate: { replica: 1 + below(replicas) } },
+    { heal_all: {} },
+    { restart: { replica: "crashed" } },
+    { request: { operation: PUT } },
+    { request: { operation: PUT } },
+  ];
+  const actions = [1, 2, 3, 4, 5].map((at) => ({
+    at_us: at * 700_000 + below(600_000),
+    do: choices()[below(6)] as Action,
+  }));
+  const steps = actions.flatMap(({ at_us }, at) => [
+    { say: `R${1 + (at % replicas)} is in step ${at}.`, at_us },
+    { say: `Step ${at} goes on.`, at_us: at_us + below(2) * 15_000 },
+  ]);
+  const workload = { clients: 2, operations_per_second: seed % 4 < 2 ? 0 : 10 };
+  return { seed, replicas, actions, workload, story: seed % 2 === 0 ? steps : "" };
+}
+
+test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, ({ lab }) => {
+  const { controller } = lab;
+  controller.pace.speed = 1 / 2;
+  for (const seed of seeds(EVERY_CASE ? 40 : 8, 1)) {
+    const below = generator(seed + 1);
+    const forward = () => {
+      press(lab);
+      return slideOf(lab);
+    };
+    lab.open(randomRun(seed));
+    const straight = [];
+    for (
+      let slide = forward();
+      controller.state.line?.fact && straight.length < 25;
+      slide = forward()
+    ) {
+      straight.push(slide);
+    }
+    expect(straight.length, `seed ${seed}`).toBeGreaterThan(4);
+
+    lab.open(randomRun(seed));
+    let at = -1;
+    while (at < straight.length - 1) {
+      for (let left = Math.min(2 + below(9), straight.length - 1 - at); left > 0; left -= 1) {
+        at += 1;
+        expect(forward(), `seed ${seed}, forward to ${at}`).toEqual(straight[at]);
+      }
+      for (let left = at < straight.length - 1 ? Math.min(at, below(7)) : 0; left > 0; left -= 1) {
+        at -= 1;
+        pressBack(lab);
+        expect(slideOf(lab), `seed ${seed}, back to ${at}`).toEqual(straight[at]);
+        expect(controller.state.spoken).toBe(straight[at]?.text);
+      }
+    }
+  }
+});
+
+test("“Step back” also walks through sentences that were played, and an action drops the later ones", ({
   lab,
 }) => {
+  const { controller } = lab;
   begin(lab);
   lab.apply(CRASH);
-  pressUntil(lab, "elected");
-  const told = lab.controller.state.told ?? [];
-  const visited = [1, 2, 3].map(() => pressBack(lab));
-  expect(visited).toEqual(
-    told
-      .slice(0, -1)
-      .map(({ events }) => events)
-      .reverse(),
-  );
-  expect(pressUntil(lab, "elected")).toEqual(["fault", "campaign", "vote", "elected"]);
+  lab.playUntil(() => controller.state.line?.fact?.kind === "no_op");
+  const back = () => pressBack(lab) && controller.state.line?.fact?.kind;
+  expect([back(), back(), back()]).toEqual(["elected", "vote", "campaign"]);
+  lab.apply({ crash: { replica: 1 } });
+  expect([back(), back()]).toEqual(["campaign", "fault"]);
+  expect(controller.state.told?.map(({ fact }) => fact.kind)).toEqual([
+    "fault",
+    "campaign",
+    "fault",
+  ]);
 });
 
 /** Collects the sentences that appear, each checked against the run. */

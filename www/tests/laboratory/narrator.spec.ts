@@ -201,7 +201,7 @@ test("an embedded cluster is silent and keeps its pace until its reader plays", 
 
 test("without a reserved line, time waits only after the reader's own action", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = { line: "on_demand", isNarrow: true };
+  controller.tour.room = { line: "on_demand" };
   controller.pace.speed = FIRST_SPEED;
   pressPlay(lab);
   expect(secondsUntil(lab, () => lab.view.leader)).toBeLessThan(3);
@@ -306,7 +306,7 @@ test("if time does not wait, the line shows the current caption or the latest ou
   lab,
 }) => {
   lab.open("leader-crash", 1_010_000);
-  expect(lab.controller.state.line?.text).toBe("R5 crashes.");
+  expect(lab.controller.state.line?.text).toContain("R5 leads");
   lab.goTo(1_060_000);
   expect(lab.controller.state.line?.text).toContain("R5 has crashed");
   lab.apply({ crash: { replica: 1 } });

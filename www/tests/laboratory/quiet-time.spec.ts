@@ -9,7 +9,7 @@ import { textsIn } from "../rendered.js";
 import { type Laboratory, test } from "./model.js";
 
 const PUT = { put: { key: "x", value: "1" } };
-const FIGURE = { line: "reserved", isNarrow: false, ends: true } as const;
+const FIGURE = { line: "reserved", ends: true } as const;
 const HEAL_US = 20_000_000;
 
 const buttons = (lab: Laboratory) => textsIn(lab.render(RaftNow), "button");
@@ -72,19 +72,23 @@ test("a hurry is never slower than the chosen speed", ({ lab }) => {
 });
 
 const UNHURRIED: Record<string, (lab: Laboratory) => unknown> = {
-  "“Skip”": ({ controller }) => controller.tour.on("skip"),
   "a script's action": ({ controller }) => controller.apply({ crash: { replica: 1 } }, "host"),
+  "the switch off": ({ controller }) =>
+    Object.assign(controller.platform, { wantsTours: () => false }),
   "a host's speed": ({ controller }) => Object.assign(controller, { speed: FIRST_SPEED }),
   "the level “play”": ({ controller }) =>
-    Object.assign(controller.tour, { room: { line: "on_demand", isNarrow: true } }),
+    Object.assign(controller.tour, { room: { line: "on_demand" } }),
   "a workload": (lab) =>
     lab.apply({ set_workload: { workload: { clients: 1, operations_per_second: 1 } } }),
 };
 for (const [name, prepare] of Object.entries(UNHURRIED)) {
   test(`with ${name}, time keeps its speed, and a figure goes on`, ({ lab }) => {
     lab.controller.tour.room = FIGURE;
-    for (const source of [scenario(), "failover"]) {
+    for (const [source, skips] of [[scenario()], ["failover"], [scenario(), true]] as const) {
       play(lab, source);
+      if (skips) {
+        lab.controller.tour.on("skip");
+      }
       prepare(lab);
       wait(lab, 70);
       expect(lab.view.now_us).toBeLessThanOrEqual(7_000_000);
@@ -92,6 +96,27 @@ for (const [name, prepare] of Object.entries(UNHURRIED)) {
     }
   });
 }
+
+test("“Skip” is never slower than reading, and the figure still ends", ({ lab }) => {
+  const { controller } = lab;
+  controller.tour.room = FIGURE;
+  for (const source of [
+    "failover",
+    "figure-8",
+    ...Object.values(PAUSES).map((it) => scenario(...it)),
+  ]) {
+    const [reading = 0, skipping] = [false, true].map((skips) => {
+      play(lab, source);
+      if (skips) {
+        controller.tour.on("skip");
+      }
+      const seconds = wait(lab, 300, () => !controller.playing);
+      expect(controller.state.isResting).toBe(true);
+      return seconds;
+    });
+    expect(skipping).toBeLessThan(reading);
+  }
+});
 
 test("the timeline marks scheduled and recorded actions in advance", ({ lab }) => {
   const { controller } = lab;

@@ -5,6 +5,7 @@ import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 
 const PUT = { put: { key: "x", value: "1" } };
+const CRASH = { crash: { replica: 1 } };
 
 /** Makes four puts, two seconds apart, and opens their link on a slow computer. The link's seek is then in progress. */
 function openLongRun(lab: Laboratory): void {
@@ -44,6 +45,24 @@ test("an undo during a seek that is too long to wait for is refused", ({ lab }) 
   expect(lab.controller.state.statusLine?.kind).toBe("message");
 });
 
+test("a script's calls in `raft-ready` act at the moment of a link or a file", ({ lab }) => {
+  const { controller } = lab;
+  openLongRun(lab);
+  lab.awaitSeek();
+  const sources = [lab.simulation.link({}).fragment ?? "", lab.simulation.tree()];
+  controller.send = (name) => {
+    if (name === "raft-ready") {
+      void controller.ask(PUT, undefined, "host").catch(() => undefined);
+    }
+  };
+  for (const source of sources) {
+    controller.play();
+    controller.open(source, undefined, "host");
+    expect(puts(lab)?.map(({ at_us }) => at_us / 1e6)).toEqual([2, 4, 6, 8, 9]);
+    expect(controller.playing).toBe(true);
+  }
+});
+
 const COMMAND_NAMES = [
   "nextChange",
   "previousChange",
@@ -60,6 +79,10 @@ const PRESSES: Record<string, (lab: Laboratory) => unknown> = {
     COMMAND_NAMES.map((name) => [name, (lab: Laboratory) => COMMANDS[name].run(lab.controller)]),
   ),
   put: (lab) => lab.submit(PUT),
+  "a script's put": (lab) => void lab.controller.ask(PUT, undefined, "host").catch(() => undefined),
+  "a script's apply": (lab) => lab.controller.apply(CRASH, "host"),
+  "a script's attempt": (lab) => lab.controller.attempt(CRASH, "host"),
+  "the simulation's apply": (lab) => lab.simulation.apply(CRASH),
   putHere: (lab) => lab.controller.requests.putHere(1),
   rename: (lab) => lab.controller.time.rename(0, "mine"),
   save: (lab) => lab.controller.sharing.save(),

@@ -76,13 +76,11 @@ export function laboratory(controller: Controller, options: Options) {
 
 /** Returns the room that the laboratory has for a tour, which needs the stage. */
 export function tourRoom(options: Options): TourRoom {
-  const { controls, parts, width } = options;
+  const { controls, parts } = options;
   const line = controls === "steps" || controls === "all" ? "reserved" : "on_demand";
   return {
     line: hasStage(parts) ? line : "none",
     needsTitle: controls !== "all",
-    // The large type leaves room for no more words than a phone has.
-    isNarrow: width !== "window" || isOnTop(options),
     yieldsToHeadline: isOnTop(options),
     ends: controls === "steps",
   };

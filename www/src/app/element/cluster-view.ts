@@ -18,6 +18,7 @@ import { hasExplain, laboratory, stageParts, tourRoom } from "./arrangements.js"
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
+import { fitsLine } from "./line-room.js";
 import { Mistakes } from "./mistakes.js";
 import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
 import { Downloads } from "./parts/downloads.js";
@@ -170,7 +171,8 @@ export class ClusterView implements ReactiveController {
       width: this.#width.kind,
       fillsWindow: controller.fillsWindow,
     };
-    controller.tour.room = isGuided ? undefined : tourRoom(options);
+    const fits = (text: string) => fitsLine(host.renderRoot, text);
+    controller.tour.room = isGuided ? undefined : { ...tourRoom(options), fits };
     controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);
   }

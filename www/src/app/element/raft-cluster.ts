@@ -205,6 +205,9 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#early.playing = playing;
     this.#call(({ controller }) => {
       controller.playing = playing;
+      if (playing) {
+        controller.noteCall();
+      }
     });
   }
 

@@ -15,6 +15,8 @@ export class Visibility implements ReactiveController {
   readonly #host: LitElement;
   readonly #controller: Controller;
   #isInWindow = false;
+  /** True from a script's call until the element is next shown. The script may await an answer before it shows the element. */
+  #isCalled = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #look = () => this.#lookAndRepeat(DELAY_MS_MIN);
   readonly #arrive = () => {
@@ -34,6 +36,14 @@ export class Visibility implements ReactiveController {
     this.#host = host;
     this.#controller = controller;
     controller.observe({
+      called: () => {
+        if (!this.#isCalled && !this.#isOpaque) {
+          this.#isCalled = true;
+          if (host.isConnected) {
+            this.#look();
+          }
+        }
+      },
       stateChanged: (before, after) => {
         if (after.playing && !before.playing && host.isConnected) {
           this.#lookLater(DELAY_MS_MAX);
@@ -64,11 +74,15 @@ export class Visibility implements ReactiveController {
     return this.#isInWindow && document.visibilityState === "visible";
   }
 
+  get #isOpaque(): boolean {
+    return this.#host.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+  }
+
   #lookAndRepeat(delayMs: number): void {
     const controller = this.#controller;
-    const isOnScreen =
-      this.#isInWindow &&
-      this.#host.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+    const isShown = this.#isInWindow && this.#isOpaque;
+    this.#isCalled &&= !isShown;
+    const isOnScreen = isShown || (this.#isInWindow && this.#isCalled);
     const inSight = isOnScreen && this.#mayBeSeen;
     if (controller.state.offScreen === isOnScreen) {
       controller.setOffScreen(!isOnScreen);
@@ -79,7 +93,7 @@ export class Visibility implements ReactiveController {
     }
     clearTimeout(this.#timer);
     // A paused cluster costs nothing, so it may be hidden unnoticed.
-    if (this.#mayBeSeen && (!isOnScreen || controller.playing)) {
+    if (this.#mayBeSeen && (!isShown || controller.playing)) {
       this.#lookLater(delayMs);
     }
   }

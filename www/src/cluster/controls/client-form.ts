@@ -43,7 +43,14 @@ export class RaftClientForm extends Part {
     unsent: { state: true },
     refusal: { state: true },
   };
-  static override readonly draws = ["playing", "run", "frame", "line", "hasRequested"] as const;
+  static override readonly draws = [
+    "playing",
+    "isStepping",
+    "run",
+    "frame",
+    "line",
+    "hasRequested",
+  ] as const;
   static override styles = [shared, menuStyle, formStyle];
   /** True if the stage is shown, without which a request cannot be replayed. */
   declare hasStage: boolean;

@@ -96,12 +96,12 @@ export class RaftEmbedDialog extends Part {
     }
   }
 
-  /** True if the cluster was playing before the dialog was opened. */
-  #played = false;
+  /** Lets time go on as it did before the dialog was opened. */
+  #release: (() => void) | undefined;
 
   readonly #toggled = ({ newState }: ToggleEvent) => {
-    if (newState === "closed" && this.#played) {
-      this.controller.play();
+    if (newState === "closed") {
+      this.#release?.();
     }
   };
 
@@ -114,11 +114,11 @@ export class RaftEmbedDialog extends Part {
     if (!controller.time.finishSeek()) {
       return;
     }
-    const { run, playing } = controller;
-    this.#played = playing;
-    controller.pause();
+    const { run } = controller;
+    this.#release = controller.pace.hold();
     const { fragment, left_out } = controller.sharing.address() ?? {};
     if (!run || fragment === undefined || left_out === "interventions") {
+      this.#release();
       controller.say(words.too_large_for_a_link);
       return;
     }

@@ -155,8 +155,8 @@ export class RaftExportDialog extends Part {
       </div>`;
   }
 
-  /** True if the cluster was playing before the dialog was opened. */
-  #played = false;
+  /** Lets time go on as it did before the dialog was opened. */
+  #release: (() => void) | undefined;
 
   #popover(): HTMLElement | null {
     return this.renderRoot.querySelector<HTMLElement>("[popover]");
@@ -173,12 +173,11 @@ export class RaftExportDialog extends Part {
    */
   async #open() {
     const { controller } = this;
-    this.#played = controller.playing;
-    controller.pause();
     const { run } = controller;
     if (!run) {
       return;
     }
+    this.#release = controller.pace.hold();
     // The host page may have advanced the world since the last frame.
     const now = run.look((world) => world.nowUs) ?? 0;
     const endUs = Math.max(1, controller.time.endUs, now);
@@ -206,9 +205,7 @@ export class RaftExportDialog extends Part {
       return;
     }
     this.#stop();
-    if (this.#played) {
-      this.controller.play();
-    }
+    this.#release?.();
     // Return the focus to the button, unless the user has moved it elsewhere.
     const isLost = document.activeElement === null || document.activeElement === document.body;
     if (isLost || this.#popover()?.contains(this.shadowRoot?.activeElement ?? null)) {

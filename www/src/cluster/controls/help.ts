@@ -63,8 +63,8 @@ export class RaftHelp extends Part {
   declare docked: boolean;
   /** The topic to which the reader has turned. */
   declare private chosen: Topic | undefined;
-  /** True if the help has paused the cluster. */
-  #resumes = false;
+  /** Lets time go on as it did before the help was opened. */
+  #release: (() => void) | undefined;
   /** False as soon as the dialog begins to close, when it must not be closed a second time. */
   #isOpen = false;
   #opener: HTMLElement | undefined;
@@ -173,10 +173,7 @@ export class RaftHelp extends Part {
       popover.showPopover();
       // Avoid `autofocus`, because browsers warn about it in a cross-origin frame.
       popover.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
-      this.#resumes = topic === "how" && this.controller.playing;
-      if (this.#resumes) {
-        this.controller.pause();
-      }
+      this.#release = topic === "how" ? this.controller.pace.hold() : undefined;
     }
   }
 
@@ -244,9 +241,7 @@ export class RaftHelp extends Part {
       }
       this.chosen = undefined;
       this.controller.showHelp(false);
-      if (this.#resumes) {
-        this.controller.playing = true;
-      }
+      this.#release?.();
     }
   }
 
@@ -281,7 +276,6 @@ export class RaftHelp extends Part {
 
   /** Performs a line's action, and focuses the part that shows the result once that part is drawn. */
   async #choose(name: DemonstrationName): Promise<void> {
-    this.#resumes = false;
     this.controller.pause();
     this.#popover?.hidePopover();
     const root = clusterRoot(this);

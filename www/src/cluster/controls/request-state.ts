@@ -33,11 +33,13 @@ export interface RequestState {
  * link. `unsent` is a request that no frame has shown yet.
  */
 export function requestState(
-  { frame, playing, run, ending, line }: State,
+  { frame, playing, isStepping, run, ending, line }: State,
   unsent?: Operation,
 ): RequestState | undefined {
+  // A user who steps needs no hint at “Play”.
+  const goesOn = playing || Boolean(isStepping);
   // A tour counts the copies itself.
-  const underWay = frame && run && waiting(frame, playing, run, !isGenerated(line));
+  const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
   return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending, run));
 }
 

@@ -245,7 +245,8 @@ export class RaftNarrationPanel extends Part {
 
   /** Renders the sentences that tours have shown, so that they can be read again. */
   #told() {
-    const { told = [] } = this.controller.state;
+    // The captions have their own list.
+    const told = this.controller.state.told?.filter(({ fact }) => fact.kind !== "caption") ?? [];
     if (told.length === 0) {
       return nothing;
     }

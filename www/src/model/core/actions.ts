@@ -40,6 +40,7 @@ export class Actions {
       session.whenThere(() => this.attempt(kept, by)).catch(() => undefined);
       return;
     }
+    this.prepare();
     try {
       session.world().call("apply", action);
       live.loop?.resync();
@@ -57,9 +58,7 @@ export class Actions {
    */
   attempt(action: Action, by: By = "person"): boolean {
     const { store, live } = this.#uses;
-    if (by === "person") {
-      this.finishSeek();
-    }
+    this.prepare();
     const { run, frame } = live;
     const inverse = run && frame && inverseOf(action, run, frame.view);
     const reason = this.#tryAction(action);
@@ -93,12 +92,28 @@ export class Actions {
     }
   }
 
+  /** Prepares the run for an action or a request, whoever makes it. */
+  prepare(): void {
+    this.noteCall();
+    this.finishSeek();
+  }
+
+  noteCall(): void {
+    for (const observer of this.#uses.store.observers) {
+      observer.called?.();
+    }
+  }
+
   /**
-   * Runs a seek in progress to its end, because the user's press is meant for its target, and not for the moment
+   * Runs a seek in progress to its end, because a press or a call is meant for its target, and not for the moment
    * that it is passing. If that would take too long, says so and returns false. An action then ends the seek.
    */
   finishSeek(): boolean {
     const { store, live, status } = this.#uses;
+    // Until `raft-ready` is over, the seek to a link's moment has not been reported.
+    if (live.loop?.hasBegun === false) {
+      this.withWorld(() => live.loop?.begin());
+    }
     let progress = store.state.seeking;
     if (progress) {
       this.withWorld((run) => {

@@ -270,8 +270,6 @@ export const COMMANDS = {
     run: (controller) => {
       controller.time.seek({ to: { events: 0 } }, { atOnce: true });
       controller.set({ hasUnseenStart: false });
-      // The last frame may show a violation, at which nothing plays.
-      controller.loop?.drawNow();
       controller.play();
       controller.tour.on("act");
     },

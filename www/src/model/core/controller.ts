@@ -99,7 +99,7 @@ export class Controller extends Store {
       }
     });
     const time = new TimeTravel({ store, live, pace, actions });
-    const tour = new Tour({ store, live, status, display, pace, actions });
+    const tour = new Tour({ store, live, status, display, pace, actions, time });
     this.#status = status;
     this.#display = display;
     this.pace = pace;
@@ -168,7 +168,9 @@ export class Controller extends Store {
   }
 
   set halted(halted: boolean) {
-    this.pace.halted = halted;
+    if (!this.playing && halted !== this.halted) {
+      this.pace.enter({ kind: halted ? "halted" : "paused" });
+    }
   }
 
   /**
@@ -352,8 +354,11 @@ export class Controller extends Store {
     if (this.sharing.showAsLinked(source)) {
       return;
     }
-    // A file that was saved in the middle of a run opens paused at that moment.
-    this.playing = this.playing && this.time.isAtStart;
+    // A file that was saved in the middle of a run opens paused at that moment, unless a script awaits an answer.
+    const mayPlay = this.time.isAtStart || this.session.awaited;
+    if (!mayPlay || this.pace.mode.kind !== "held") {
+      this.playing = this.playing && mayPlay;
+    }
     if (!this.playing && this.time.isAtStart) {
       this.#status.show(
         this.pace.isStill ? words.paused_for_stillness : words.paused_at_start,
@@ -395,6 +400,11 @@ export class Controller extends Store {
   /** Makes the parts read their colours again. */
   refreshTheme(): void {
     this.set({ colours: this.state.colours + 1 });
+  }
+
+  /** Takes note that a script wants time to run. @internal */
+  noteCall(): void {
+    this.#actions.noteCall();
   }
 
   /** Makes the parts release their canvases, or draw them again. @internal */

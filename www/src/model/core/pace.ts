@@ -3,6 +3,7 @@
  * To slow down for a new reason, write a `Flow`, and pass it to `Pace.add` while the reason lasts.
  */
 import type { Notice } from "../../../pkg/raftarium.js";
+import { isAlarming } from "../../base/text/events/notices.js";
 import type { Uses } from "./modules.js";
 import type { Frame } from "./session.js";
 import { SPEED_MAX, SPEED_MIN } from "./speed.js";
@@ -45,11 +46,22 @@ export interface Step extends Flow {
   readonly isOver: boolean;
 }
 
+/** Says whether time runs, and why. */
+export type Mode =
+  /** The user or the host has paused, or has taken a step, which is over. */
+  | { readonly kind: "paused" | "stepped" }
+  /** The run has stopped by itself: at a violation or another alarming event, or at a figure's end. */
+  | { readonly kind: "halted" | "ended" }
+  | { readonly kind: "playing" }
+  | { readonly kind: "step"; readonly step: Step }
+  /** A lesson also follows a stretch after a violation, where the run cannot be said to play. */
+  | { readonly kind: "stretch"; readonly stretch: Stretch; readonly isPlaying: boolean }
+  /** A dialog keeps time still, and only its `holder` restores the mode `before`. */
+  | { readonly kind: "held"; readonly before: Mode; readonly holder: symbol };
+
 type Needs = Uses<"store" | "live" | "guide">;
 
 export class Pace {
-  /** True if playback was paused at a violation or another alarming event, and not by the user. */
-  halted = false;
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */
   isStill: boolean;
   /** True while the run stands at a harm, and its halt waits for a flow's text. */
@@ -59,32 +71,101 @@ export class Pace {
   readonly quiet = new Quiet();
   readonly #uses: Needs;
   readonly #flows = new Set<Flow>();
-  #step: Step | undefined;
-  #stretch: Stretch | undefined;
+  #mode: Mode;
+  /** True if the flows have just seen an alarm. The run may halt there, so no hurry must go past it. */
+  #isAlarmed = false;
 
   constructor(uses: Needs) {
     this.#uses = uses;
+    this.#mode = { kind: uses.store.state.playing ? "playing" : "paused" };
     this.isStill = !this.playing;
   }
 
-  get playing(): boolean {
-    return this.#uses.store.state.playing;
+  get mode(): Mode {
+    return this.#mode;
   }
 
-  set playing(playing: boolean) {
+  /** Changes the mode, and publishes it in the state. No other code writes either. */
+  enter(mode: Mode): void {
     const { store, live, guide } = this.#uses;
+    const playing = plays(mode);
     this.isStill &&= !playing;
-    if (playing && live.frame?.view.violation) {
+    if (playing && this.#isViolated) {
       // A world cannot advance after a property is violated, so it would only appear to play.
       return;
     }
-    this.halted = false;
-    this.endStep();
-    this.follow(undefined);
-    store.set({ playing, isResting: false, slipping: playing && store.state.slipping });
-    if (!playing) {
+    // A host that calls `play()` before every frame would otherwise stop the clock.
+    if (!this.playing || this.#stretch || mode.kind === "stretch") {
+      live.loop?.skipWallTime();
+    }
+    const step = stepIn(this.#mode);
+    this.#mode = mode;
+    this.tempo = undefined;
+    if (step && step !== stepIn(mode)) {
+      this.remove(step);
+    }
+    if (mode.kind === "step") {
+      this.add(mode.step);
+    }
+    live.loop?.redraw();
+    const { kind } = unheld(mode);
+    store.set({
+      playing,
+      isResting: kind === "ended",
+      isStepping: kind === "step" || kind === "stepped",
+      slipping: playing && store.state.slipping,
+    });
+    if (!this.isRunning && mode.kind !== "held") {
       guide()?.paused();
     }
+  }
+
+  /** Changes the mode, or the one that returns after a dialog. Does nothing if time stands still for another reason. */
+  continueAs(next: Mode): void {
+    const mode = this.#mode;
+    if (plays(unheld(mode))) {
+      this.enter(mode.kind === "held" ? { ...mode, before: next } : next);
+    }
+  }
+
+  /** Keeps time still for a dialog. The returned function restores the mode, unless another was entered meanwhile. */
+  hold(): () => void {
+    const holder = Symbol();
+    this.enter({ kind: "held", before: unheld(this.#mode), holder });
+    return () => {
+      if (this.#mode.kind === "held" && this.#mode.holder === holder) {
+        this.enter(this.#mode.before);
+      }
+    };
+  }
+
+  get playing(): boolean {
+    return plays(this.#mode);
+  }
+
+  set playing(playing: boolean) {
+    this.enter({ kind: playing ? "playing" : "paused" });
+  }
+
+  /** True if the run has stopped by itself, and not at the user's press. */
+  get halted(): boolean {
+    const { kind } = unheld(this.#mode);
+    return kind === "halted" || kind === "ended";
+  }
+
+  /** The step that is under way, even if a dialog holds it. */
+  get step(): Step | undefined {
+    return stepIn(this.#mode);
+  }
+
+  get #stretch(): Stretch | undefined {
+    return this.#mode.kind === "stretch" ? this.#mode.stretch : undefined;
+  }
+
+  /** The last frame may be from before a seek, so the world decides. */
+  get #isViolated(): boolean {
+    const { frame, run } = this.#uses.live;
+    return Boolean(frame?.view.violation && run?.look((world) => world.view().violation));
   }
 
   get speed(): number {
@@ -106,36 +187,7 @@ export class Pace {
     this.playing = false;
   }
 
-  halt(): void {
-    this.pause();
-    this.halted = true;
-  }
-
-  /** Pauses at the end of a figure. As after a halt, the next run plays. */
-  rest(): void {
-    this.halt();
-    this.#uses.store.set({ isResting: true });
-  }
-
   // --- flows ---
-
-  /** Plays until a step is over. “Play” and “Pause” end the step. */
-  step(flow: Step): void {
-    this.play();
-    this.#step = flow;
-    this.add(flow);
-  }
-
-  /** Ends the step, if there is one, and does not pause. */
-  endStep(): void {
-    if (this.#step) {
-      this.remove(this.#step);
-    }
-  }
-
-  get isStepping(): boolean {
-    return this.#step !== undefined;
-  }
 
   /** Lets a flow slow time down. It outlasts pauses, and the slowest of several flows wins. */
   add(flow: Flow): void {
@@ -145,7 +197,6 @@ export class Pace {
 
   remove(flow: Flow): void {
     if (this.#flows.delete(flow)) {
-      this.#step = flow === this.#step ? undefined : this.#step;
       flow.ended?.();
       this.#uses.live.loop?.redraw();
     }
@@ -153,14 +204,11 @@ export class Pace {
 
   /** Plays a stretch, and pauses at its end. It overrides the speed and all other flows, until “Play” or “Pause”. */
   follow(stretch: Stretch | undefined): void {
-    const { loop } = this.#uses.live;
-    // A host that calls `play()` before every frame would otherwise stop the clock.
-    if (stretch !== this.#stretch || !this.isRunning) {
-      loop?.skipWallTime();
+    if (stretch && this.#uses.live.loop) {
+      this.enter({ kind: "stretch", stretch, isPlaying: this.playing });
+    } else if (this.#stretch) {
+      this.enter({ kind: this.playing ? "playing" : "paused" });
     }
-    this.#stretch = loop && stretch;
-    this.tempo = undefined;
-    loop?.redraw();
   }
 
   // --- for the frame loop and its presenter ---
@@ -186,7 +234,8 @@ export class Pace {
   }
 
   get hurriesToUs(): number {
-    return Math.max(0, ...[...this.#flows].map((flow) => flow.hurriesToUs ?? 0));
+    const flows = this.#isAlarmed ? [] : [...this.#flows];
+    return Math.max(0, ...flows.map((flow) => flow.hurriesToUs ?? 0));
   }
 
   /** Returns the virtual time to show `elapsedMs` after `us`, or `undefined` if the live run stands still. */
@@ -214,6 +263,7 @@ export class Pace {
   }
 
   observe(frame: Frame, notices: readonly Notice[]): void {
+    this.#isAlarmed = notices.some(isAlarming);
     this.quiet.observe(frame, notices);
     for (const flow of this.#flows) {
       flow.observe?.(frame, notices);
@@ -222,7 +272,9 @@ export class Pace {
 
   /** Pauses if the moment that was just drawn ends the stretch or the step. */
   reached(us: number): void {
-    if (this.#step?.isOver || (this.#stretch && us >= this.#stretch.endUs)) {
+    if (this.step?.isOver) {
+      this.continueAs({ kind: "stepped" });
+    } else if (this.#stretch && us >= this.#stretch.endUs) {
       this.pause();
     }
   }
@@ -235,6 +287,9 @@ export class Pace {
 
   /** Removes the added flows, whose reasons belong to the moment that the run has left. */
   moved(): void {
+    if (this.step) {
+      this.continueAs({ kind: "stepped" });
+    }
     this.isHalting = false;
     this.quiet.moved();
     for (const flow of [...this.#flows]) {
@@ -244,8 +299,24 @@ export class Pace {
 
   /** Drops the stretch and all other flows. */
   reset(): void {
-    this.#stretch = undefined;
-    this.tempo = undefined;
+    if (unheld(this.#mode).kind === "stretch") {
+      this.continueAs({ kind: "playing" });
+    }
+    this.follow(undefined);
     this.moved();
   }
+}
+
+function plays(mode: Mode): boolean {
+  return mode.kind === "stretch" ? mode.isPlaying : mode.kind === "playing" || mode.kind === "step";
+}
+
+/** Returns the mode that applies once no dialog holds time. */
+export function unheld(mode: Mode): Mode {
+  return mode.kind === "held" ? mode.before : mode;
+}
+
+function stepIn(held: Mode): Step | undefined {
+  const mode = unheld(held);
+  return mode.kind === "step" ? mode.step : undefined;
 }

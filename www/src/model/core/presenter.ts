@@ -222,7 +222,7 @@ export class Presenter implements FrameSink {
         const flaws = flawsText(view, this.#run);
         return joined("sentences", [harm.text(), flaws && sentence(flaws), words[harm.end]]);
       };
-      pace.halt();
+      pace.enter({ kind: "halted" });
       status.clear();
       store.fail({ message, code: "stopped" }, harm.text);
     }

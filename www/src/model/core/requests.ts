@@ -218,7 +218,8 @@ export class Requests {
   }
 
   async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
-    const { live, session } = this.#uses;
+    const { live, session, actions } = this.#uses;
+    actions.prepare();
     try {
       const run = session.world();
       // ANCHOR: request

@@ -438,9 +438,10 @@ export class Session implements Resident {
       }
       return false;
     }
+    // This also ends a replay, which restores the mode before it.
+    this.#end();
     // The previous world halted by itself and was not paused by the user, so play the new world.
     if (pace.halted) {
-      live.frame = undefined;
       pace.play();
     }
     this.#begin(run);
@@ -479,7 +480,7 @@ export class Session implements Resident {
       guide()?.began(live.run);
     }
     store.send("raft-ready", { simulation: run.simulation });
-    if (run === live.run) {
+    if (run === live.run && !live.loop.hasBegun) {
       live.loop.begin();
     }
   }

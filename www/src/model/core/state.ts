@@ -14,7 +14,7 @@ import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
 import type { TimeState } from "./time/travel.js";
 import type { Line } from "./tour/line.js";
-import type { Told } from "./tour/live.js";
+import type { Told } from "./tour/told.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** The scenario that runs by default. */
@@ -114,6 +114,8 @@ export interface State extends TimeState, OldFields {
   readonly hasRequested?: boolean;
   /** True while a figure that has ended is paused by itself, and not by its reader. @internal */
   readonly isResting?: boolean;
+  /** True from a step until the user or the host plays or pauses. @internal */
+  readonly isStepping?: boolean;
   /** True if the run has actions and was opened after its start, until the reader watches it from there or acts. @internal */
   readonly hasUnseenStart?: boolean;
   /** The narrator's line. @internal */

@@ -18,6 +18,8 @@ const KINDS = {
   /** The event of a single step, which is no longer “just now” once the world plays. */
   step_forwards: { priority: 1, end: "play" },
   step_back: { priority: 1, end: "play" },
+  /** The answer of “Step forward” if no sentence follows. */
+  nothing_follows: { priority: 1, end: "play" },
   /** The action that “Undo” has taken back. */
   undone: { priority: 1, end: "play" },
   /** A comment on a command, which must not hide its refusal. */

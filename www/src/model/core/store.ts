@@ -28,6 +28,8 @@ export interface Observer {
   leaving?(): void;
   /** Called when a seek has arrived. @internal */
   moved?(): void;
+  /** Called at a request or an action, and when a script plays the run. @internal */
+  called?(): void;
   /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }

@@ -7,7 +7,7 @@ import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
 import { FIRST_SPEED } from "../core/speed.js";
 import type { Fact, MessageInFlight } from "../core/tour/facts.js";
-import { isGenerated } from "../core/tour/line.js";
+import { holdsTime } from "../core/tour/line.js";
 import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
@@ -30,11 +30,22 @@ class MessageSpotlight extends Spotlight {
 
 /** Returns the way in which the shown frame is described. */
 export function pictureFor({ tour, state }: Pick<Controller, "tour" | "state">): DescribeFrame {
-  const { pacer } = tour;
-  return pacer && !pacer.isIdle && isGenerated(state.line) ? tourPicture(pacer) : framePicture;
+  const { pacer, slide } = tour;
+  const told = slide ? { ...slide, isRead: false } : pacer?.isIdle ? undefined : pacer;
+  // A caption may be about the heartbeats or the workload, so it dims them only beside a followed message.
+  const isPlain = told?.fact?.kind === "caption" && told.followedMessages.length === 0;
+  return told && !isPlain && holdsTime(state.line) ? tourPicture(told) : markedPicture;
 }
 
-export function tourPicture(pacer: Pacer): DescribeFrame {
+const markedPicture: DescribeFrame = (playback, ...rest) => {
+  const { scene, look } = framePicture(playback, ...rest);
+  const names = playback.state.line?.names ?? [];
+  return { scene, look: names.length > 0 ? { ...look, marks: new Spotlight(names, 1) } : look };
+};
+
+export function tourPicture(
+  pacer: Pick<Pacer, "fact" | "isRead" | "followedMessages">,
+): DescribeFrame {
   const { fact, isRead } = pacer;
   // Among the many ballots of a split vote, a refusal's sentence means only one.
   const followedMessages =
@@ -80,6 +91,9 @@ function labelOf(message: MessageInFlight, fact: Fact | undefined, view: View) {
 
 function withTally(replica: Replica, fact: Fact | undefined): Replica {
   const { id, role, log } = replica;
+  if (fact?.kind === "caption") {
+    return replica;
+  }
   // The badge and the sentence count the copies, so the log's row does not.
   const uncounted = log?.copies
     ? { ...replica, log: { ...log, copies: { ...log.copies, tallies: [] } } }

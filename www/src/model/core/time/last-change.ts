@@ -1,8 +1,7 @@
-/** Finds the moment to which “Step back” returns while the narrator is on. */
+/** Finds the moment to which “Step back” returns where the narrator has told nothing. */
 import type { Simulation } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { hasConsequences } from "../tour/faults.js";
-import type { Told } from "../tour/live.js";
 import { outlineOf } from "../world/quiet.js";
 
 /** The number of notices that are searched for the last fault. The core keeps no more. */
@@ -11,18 +10,15 @@ const JOURNAL_MAX = 1024;
 const EVENTS_AT_ONCE = 100_000;
 
 /**
- * Returns the last earlier event at which a known sentence began, or a role, a log or a link changed. The search
+ * Returns the last event before `before` at which a caption began, or a role, a log or a link changed. The search
  * moves the world, and then returns it to its moment.
  */
-export function lastChange(world: Simulation, told: readonly Told[]): number {
+export function lastChange(world: Simulation, before: number): number {
   const { events, nowUs } = world;
   const faults = world.journal(JOURNAL_MAX).filter((it) => hasConsequences(actionIn(it)));
-  const known = [
-    ...[...told, ...world.story()].map((sentence) => sentence.events),
-    ...faults.map(({ event }) => event),
-  ];
-  const first = Math.max(0, ...known.filter((event) => event < events));
-  const found = firstOfLastOutline(world, first, Math.max(0, events - 1));
+  const known = [...world.story().map((it) => it.events), ...faults.map(({ event }) => event)];
+  const first = Math.max(0, ...known.filter((event) => event < before));
+  const found = firstOfLastOutline(world, first, Math.max(0, before - 1));
   moveTo(world, events);
   world.advance(nowUs);
   return found;

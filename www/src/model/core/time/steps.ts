@@ -12,7 +12,6 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
-import { lastChange } from "./last-change.js";
 
 /** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
 const TICKS_MAX = 100_000;
@@ -42,28 +41,18 @@ export class Steps {
 
   /** Goes back to the last sentence or change. Without the narrator, goes back before the last visible event. */
   previous(): void {
-    const { store, status, actions, time, tour } = this.#uses;
-    if (!tour.stepsBySentence) {
+    const { actions, tour } = this.#uses;
+    if (tour.stepsBySentence) {
+      actions.withWorld((run) => tour.stepBack(run));
+    } else {
       this.#backVisibly();
-      return;
     }
-    actions.withWorld((run) => {
-      const isAtStart = run.now.events === 0;
-      // The search replays events, whose notices have been reported before.
-      run.takeNotices();
-      const events = run.enter((world) => lastChange(world, store.state.told ?? []));
-      run.takeNotices();
-      time.seek({ to: { events } });
-      if (isAtStart) {
-        status.show(words.at_the_start);
-      }
-    });
   }
 
   /** Pauses, and runs up to and including the next event of the wanted kind. */
   forwards(to: "event" | "no_tick" | "visible"): void {
     const { store, live, status, pace, actions } = this.#uses;
-    pace.pause();
+    pace.enter({ kind: "stepped" });
     actions.withWorld((run) => {
       for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
         const due = run.enter(nextEventText);
@@ -113,7 +102,7 @@ export class Steps {
 
   /** Goes back to just before the event whose number `choose` returns. */
   #backBefore(choose: (run: RunningWorld) => number): void {
-    const { live, status, actions, time } = this.#uses;
+    const { live, status, pace, actions, time } = this.#uses;
     actions.withWorld((run) => {
       const events = choose(run);
       const notices = noticesOf(run, events);
@@ -124,6 +113,7 @@ export class Steps {
         }
       };
       time.seek({ to: { events: Math.max(events - 1, 0) } });
+      pace.enter({ kind: "stepped" });
       if (events === 0) {
         status.show(words.at_the_start);
       } else {

@@ -1,41 +1,104 @@
 /** Reports the steps of a scenario's narration as the run reaches them, so that each gets its reading time. */
 import type { Notice, StoryStep } from "../../../../pkg/raftarium.js";
-import { type Caption, type Change, type Reporter, timeoutsUs } from "./facts.js";
+import type { RunningWorld } from "../world/running-world.js";
+import {
+  type Caption,
+  type Change,
+  leadersIn,
+  type MessageInFlight,
+  type Reporter,
+  timeoutsUs,
+} from "./facts.js";
+import { captionsEndUs } from "./plot.js";
 import { captionParts } from "./sentences.js";
 
-export class CaptionReporter implements Reporter {
-  readonly followedMessages = [];
-  stopsUs: readonly number[] = [];
-  readonly #steps: readonly StoryStep[];
-  readonly #isNarrow: () => boolean;
-  #next: number;
+/** A caption that does not fit is divided into parts of at most one of these numbers of words. */
+const PART_WORDS = [36, 27, 18];
 
-  constructor(steps: readonly StoryStep[], next: number, isNarrow: () => boolean) {
-    this.#steps = steps;
-    this.#next = next;
-    this.#isNarrow = isNarrow;
+export class CaptionReporter implements Reporter {
+  followedMessages: readonly MessageInFlight[] = [];
+  stopsUs: readonly number[] = [];
+  isOver = false;
+  /** The time up to which the last caption describes the run, once that caption has been reached. */
+  endUs: number;
+  readonly steps: readonly StoryStep[];
+  readonly #run: RunningWorld;
+  readonly #fits: (text: string) => boolean;
+  #next = 0;
+  #due: Caption[] = [];
+
+  constructor(steps: readonly StoryStep[], run: RunningWorld, fits: (text: string) => boolean) {
+    this.steps = steps;
+    this.#run = run;
+    this.#fits = fits;
+    this.endUs = captionsEndUs(steps, run);
   }
 
-  get isOver(): boolean {
-    return this.#next >= this.#steps.length;
+  /** Begins after a caption that is on screen already, by default the latest one. Returns that caption. */
+  resume(shown: Caption | undefined): Caption | undefined {
+    const step = shown?.step ?? this.#run.call("story").length - 1;
+    const parts = this.#partsOf(step, shown?.wordsMax);
+    const current = shown ?? parts.at(-1);
+    this.#next = step + 1;
+    this.#due = current?.part === undefined ? [] : parts.slice(current.part + 1);
+    return current;
   }
 
   /** True if the next step may begin with this notice. */
   awaits({ what }: Notice): boolean {
-    const kind = this.#steps[this.#next]?.on;
+    const kind = this.steps[this.#next]?.on;
     return kind !== undefined && kind in what;
   }
 
-  report({ world, view }: Change): Caption[] {
-    const first = this.#next;
-    this.#next = Math.max(first, world.story().length);
-    this.stopsUs = [...timeoutsUs(view), this.#steps[this.#next]?.at_us ?? Infinity];
-    return this.#steps.slice(first, this.#next).flatMap(({ say: text }, at) => {
-      const step = first + at;
-      const caption = { kind: "caption", step, text } as const;
-      return this.#isNarrow()
-        ? captionParts(text).map((_, part) => ({ ...caption, part }))
-        : caption;
-    });
+  report(change: Change): Caption[] {
+    const { world, view } = change;
+    for (const reached = world.story().length; this.#next < reached; this.#next += 1) {
+      this.#due.push(...this.#partsOf(this.#next));
+      this.endUs = captionsEndUs(this.steps, this.#run);
+    }
+    this.isOver = view.now_us >= this.endUs;
+    this.stopsUs = [...timeoutsUs(view), this.steps[this.#next]?.at_us ?? this.endUs];
+    this.followedMessages = decisiveMessages(change);
+    return this.#due.splice(0);
   }
+
+  #partsOf(step: number, chosen?: number): Caption[] {
+    const text = this.steps[step]?.say;
+    if (text === undefined) {
+      return [];
+    }
+    const caption: Caption = { kind: "caption", step, text, isLast: !this.steps[step + 1] };
+    const fits = (most: number) => captionParts(text, most).every(this.#fits);
+    if (!chosen && fits(Infinity)) {
+      return [caption];
+    }
+    const wordsMax = chosen ?? PART_WORDS.find(fits) ?? Math.min(...PART_WORDS);
+    return captionParts(text, wordsMax).map((_, part) => ({ ...caption, part, wordsMax }));
+  }
+}
+
+/**
+ * Returns the messages that will change their receiver, since a caption may describe any of them. Votes are left to
+ * the reporter of elections, which knows the hopeless ones. A workload causes such messages all the time.
+ */
+function decisiveMessages({ world, view, flight }: Change): MessageInFlight[] {
+  const hasWorkload = Boolean(view.workload.operations_per_second);
+  const leaders = leadersIn(view);
+  const followers = new Map(
+    (hasWorkload ? [] : leaders).map(({ id }) => [id, world.replica(id, 0).followers]),
+  );
+  return flight.filter(({ kind, body, term, from, to, held, view: { lost_us } }) => {
+    if (held || lost_us !== undefined || (to > 0 && view.replicas[to - 1]?.status !== "running")) {
+      return false;
+    }
+    const deposes = leaders.some((it) => it.id === to && it.term < term);
+    if (deposes || hasWorkload || typeof body !== "object") {
+      return deposes || !hasWorkload;
+    }
+    if ("append_accepted" in body) {
+      const known = followers.get(to)?.find(({ id }) => id === from)?.match_index ?? Infinity;
+      return body.append_accepted.match_index > known;
+    }
+    return kind !== "heartbeat" && !("request_vote" in body || "vote" in body);
+  });
 }

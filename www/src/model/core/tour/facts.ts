@@ -26,12 +26,14 @@ const EXAMPLES = 4;
 
 export type Fact = Caption | RequestFact | ElectionFact | FaultFact | Note;
 
-/** A step of the scenario's narration, in English. A narrow line shows one `part` at a time. */
+/** A step of the scenario's narration, in English. If it does not fit, the line shows one `part` of at most `wordsMax` words. */
 export interface Caption {
   readonly kind: "caption";
   readonly step: number;
   readonly text: string;
+  readonly isLast: boolean;
   readonly part?: number;
+  readonly wordsMax?: number;
 }
 
 export type RequestStep =

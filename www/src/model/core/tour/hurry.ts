@@ -1,28 +1,58 @@
-/** Plans the way through the quiet time before a later action, so that a reader need not sit through its author's pauses. */
-import { readingSpeedup } from "../speed.js";
+/** Plans the way to a later caption or action, so that a reader need not sit through its author's pauses. */
+import type { Notice } from "../../../../pkg/raftarium.js";
+import { isFollowable, readingSpeedup } from "../speed.js";
+import type { Goal } from "./plot.js";
 
-/** The wall time in which quiet time is crossed, at the usual speed. */
+/** The wall time in which the way to one goal is crossed, at the usual speed. */
 const CROSSING_MS = 2500;
+/**
+ * An event usually occurs long before the latest time at which it is awaited. The distance therefore grows with this
+ * power of the wall time: an election timeout takes about 1.5 s, and a minute still takes `CROSSING_MS`.
+ */
+const ACCELERATION = 10;
 
 export class Hurry {
-  readonly actionUs: number;
   /** The virtual time that the current frame should reach. */
   untilUs = 0;
+  #goal: Goal | undefined;
+  #isFree = false;
+  /** The wall time that has been spent on the way to the goal. */
+  #spentMs = 0;
   /** The ratio of virtual time to wall time that the plan needs. */
-  tempo = 0;
-  #leftMs = CROSSING_MS;
+  #tempo = 0;
 
-  constructor(actionUs: number) {
-    this.actionUs = actionUs;
+  /** True if time hurries too fast for single messages to be seen. */
+  get isFast(): boolean {
+    return this.untilUs > 0 && !isFollowable(this.#tempo);
   }
 
-  /** Plans a frame that begins at `us`. The frames share the rest of the way equally. */
+  /** Sets the goal. Unless `isFree`, the reader has something to read or to follow, and the hurry goes on afterwards. */
+  aim(goal: Goal | undefined, isFree = true): void {
+    const isNew = goal?.us !== this.#goal?.us || goal?.captions !== this.#goal?.captions;
+    this.#spentMs = isNew ? 0 : this.#spentMs;
+    this.untilUs = isNew || !isFree ? 0 : this.untilUs;
+    this.#goal = goal;
+    this.#isFree = isFree;
+  }
+
+  /** True if the goal may be reached with this notice. */
+  awaits({ what }: Notice): boolean {
+    const event = this.#goal?.event;
+    return event !== undefined && event in what;
+  }
+
+  /** Plans a frame that begins at `us`. */
   plan(us: number, elapsedMs: number, speed: number): void {
-    const { actionUs } = this;
-    const spentMs = elapsedMs * readingSpeedup(speed);
-    this.untilUs =
-      spentMs < this.#leftMs ? us + ((actionUs - us) * spentMs) / this.#leftMs : actionUs;
-    this.tempo = (this.untilUs - us) / (elapsedMs * 1000);
-    this.#leftMs -= spentMs;
+    const goal = this.#goal;
+    if (!goal || !this.#isFree || elapsedMs === 0) {
+      return;
+    }
+    const share = () => Math.min(1, this.#spentMs / CROSSING_MS) ** (goal.event ? ACCELERATION : 1);
+    const before = share();
+    this.#spentMs += elapsedMs * readingSpeedup(speed);
+    const plannedUs =
+      share() < 1 ? us + ((goal.us - us) * (share() - before)) / (1 - before) : goal.us;
+    this.untilUs = Math.max(plannedUs, us + elapsedMs * 1000 * speed);
+    this.#tempo = (this.untilUs - us) / (elapsedMs * 1000);
   }
 }

@@ -13,8 +13,9 @@ import type { State } from "../state.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
-import { marksOf } from "./kinds.js";
+import { marksIn, marksOf } from "./kinds.js";
 import type { LiveTour } from "./live.js";
+import { captionsEndUs } from "./plot.js";
 import type { Replay } from "./replay.js";
 import { factText, outcomeText } from "./sentences.js";
 import type { TourRoom } from "./tour.js";
@@ -29,7 +30,7 @@ export interface Line {
    */
   readonly kind: "step" | "caption" | "replay" | "outcome" | "background";
   readonly text: string;
-  /** The replicas and entries that a generated sentence names. */
+  /** The replicas and entries that the sentence names. */
   readonly names: readonly StepSubject[];
   /** The fact from which the text was made, while time waits. */
   readonly fact?: Fact | undefined;
@@ -49,9 +50,10 @@ export function lineOf(
   room: TourRoom | undefined,
   tour: LiveTour | undefined,
   replay: Replay | undefined,
+  recalled: Fact | undefined,
 ): Line | undefined {
-  const fact = (replay ?? tour)?.pacer.fact;
-  if (fact && (replay || tour?.waits)) {
+  const fact = (replay ?? tour)?.pacer.fact ?? recalled;
+  if (fact && (replay || recalled || tour?.waits)) {
     const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
     return { kind, text: factText(fact), names: marksOf(fact), fact };
   }
@@ -71,9 +73,10 @@ export function lineOf(
       journalText(state, (it) => it.weight > 0 && !it.isCommit) ??
       startText(run, view));
   const subject = view.events === 0 ? subjectText(state, run, view, room) : undefined;
-  const latest = subject ?? authorsText(state, run, view) ?? outcome;
+  const caption = subject === undefined ? authorsText(state, run, view) : undefined;
+  const latest = subject ?? caption ?? outcome;
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
-  return { kind: done.length > 0 ? "outcome" : "background", text, names: [] };
+  return { kind: done.length > 0 ? "outcome" : "background", text, names: marksIn(caption ?? "") };
 }
 
 /** Says what a run is about, before it has begun. */
@@ -110,7 +113,7 @@ function journalText(
     : line?.text;
 }
 
-/** Returns the scenario's text or its current caption, unless the run has overtaken it. */
+/** Returns the scenario's text or its current caption, unless the run has overtaken the last one. */
 function authorsText(state: State, run: RunningWorld, view: View): string | undefined {
   const { story, title } = run.scenario;
   if (typeof story === "string") {
@@ -119,8 +122,8 @@ function authorsText(state: State, run: RunningWorld, view: View): string | unde
   }
   const steps = captionsAt(state, view.events);
   const reached = run.look((world) => world.story()) ?? [];
-  const since = reached.at(-1)?.events ?? 0;
-  const isOvertaken = state.journal.some(({ event, isMilestone }) => isMilestone && event > since);
+  const endUs = captionsEndUs(steps, run);
+  const isOvertaken = state.journal.some(({ atUs, isMilestone }) => isMilestone && atUs >= endUs);
   if (steps.length === 0 || isOvertaken) {
     return undefined;
   }

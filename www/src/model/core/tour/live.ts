@@ -8,37 +8,36 @@ import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
-import { hasBug } from "../../../base/wasm/rules.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
-import { isFollowable } from "../speed.js";
 import { captionsAt } from "../time/narration.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
-import { canWin } from "./elections.js";
 import { type Fact, isViable, type Reporter } from "./facts.js";
 import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
 import { Hurry } from "./hurry.js";
 import { KINDS } from "./kinds.js";
 import { NoteReporter, notesAfter, type Topics } from "./notes.js";
-import { isRecount, Pacer } from "./pacer.js";
+import { Pacer } from "./pacer.js";
+import {
+  actionGoal,
+  captionGoal,
+  ELECTION_TIMEOUTS,
+  electionTimeoutUs,
+  type Goal,
+  lacksLeader,
+} from "./plot.js";
 import { RequestReporter } from "./request.js";
+import { type Slide, withTold } from "./told.js";
 import type { TourRoom } from "./tour.js";
 
-/** The number of sentences that can be read again. */
-const TOLD_MAX = 100;
 /** Unless the run is quiet, a hurry shows the reporters about as many moments as slow motion does. */
 const BUSY_STEP_US = 2000;
-
-/** A fact that a tour has shown, and its moment. */
-export interface Told {
-  readonly fact: Fact;
-  readonly events: number;
-  readonly atUs: number;
-}
+/** A sentence that is not owed would have come within this many election timeouts. */
+const SILENT_TIMEOUTS = 2;
 
 interface Owner {
   room(): TourRoom | undefined;
@@ -54,39 +53,43 @@ export class LiveTour implements Flow {
   /** True while the pacer's sentence holds time back, or another one is about to. */
   waits = false;
   isDormant = false;
+  readonly hurry = new Hurry();
+  /** The latest sentence. */
+  slide: Slide | undefined;
   readonly #uses: Needs;
   readonly #run: RunningWorld;
   readonly #topics: Topics;
   readonly #owner: Owner;
+  /** While there are captions, the other reporters are muted, and only choose the messages to follow. */
   #captions: CaptionReporter | undefined;
   #faults: FaultReporter | undefined;
   #request: RequestReporter | undefined;
   #note: NoteReporter | undefined;
   /** The topic that the request explains. */
   #topic = "";
+  /** The sentence that was on screen when the tour began. */
+  readonly #shown: Fact | undefined;
   #hasBegun = false;
-  #hurry: Hurry | undefined;
+  /** True until the latest sentence has been read. A later count belongs to the way to the next sentence. */
+  #updatesSlide = false;
   /** The virtual time at which the last sentence began, or else the tour. */
   #spokeUs: number;
   /** True if a message or a recorded action keeps time still, and not the pacer. */
   #isBlocked = false;
+  /** True if an action is due, and waits for the sentence. */
+  #delaysAction = false;
 
-  constructor(uses: Needs, run: RunningWorld, topics: Topics, owner: Owner) {
+  constructor(uses: Needs, run: RunningWorld, topics: Topics, owner: Owner, shown?: Fact) {
     const drawn = uses.live.frame?.view;
     this.#uses = uses;
     this.#run = run;
     this.#topics = topics;
     this.#owner = owner;
+    this.#shown = shown;
     // After a seek, the last frame may be of another moment.
     const isCurrent = run.look((world) => world.nowUs === drawn?.now_us);
     this.pacer = new Pacer(isCurrent ? drawn : undefined);
     this.#spokeUs = run.now.at_us;
-  }
-
-  /** The longest election timeout, by the current settings. */
-  get electionTimeoutUs(): number {
-    const ticks = this.#uses.live.frame?.view.timing.election_timeout_ticks_max ?? 0;
-    return ticks * this.#run.scenario.timing.tick_us;
   }
 
   get isWaiting(): boolean {
@@ -98,45 +101,70 @@ export class LiveTour implements Flow {
   }
 
   get hurriesToUs(): number {
-    return this.#hurry?.untilUs ?? 0;
+    return this.hurry.untilUs;
   }
 
-  /** True if time hurries too fast for single messages to be seen. */
-  get isFast(): boolean {
-    return !isFollowable(this.#hurry?.tempo ?? 0);
+  /** True if a step has played its sentence. A routine request is slower than its sentence, which stays until the answer. */
+  get isAtEnd(): boolean {
+    const { pacer } = this;
+    const isUnderWay = pacer.fact?.kind === "routine" && this.#request && !pacer.hasWaitingFacts;
+    return pacer.isAtEnd && (!isUnderWay || this.#delaysAction);
   }
 
-  /** True if a sentence may follow without a further action. A tour that began after a fault has not reported it. */
-  get awaitsNews(): boolean {
+  /** The time of the next action, or the latest time of the next caption. */
+  get nextUs(): number {
+    const captionUs = this.#captions?.endUs === Infinity ? this.#captionGoal?.us : undefined;
+    return captionUs ?? this.#run.nextActionUs;
+  }
+
+  /** The virtual time within which a sentence comes, if any comes without a further action. */
+  get silenceUsMax(): number {
+    const isOwed = this.#faults?.owesOutcome || this.#faults?.isRepairing;
+    const timeouts = SILENT_TIMEOUTS + (isOwed ? ELECTION_TIMEOUTS : 0);
+    return timeouts * this.#electionTimeoutUs + this.#attemptUs;
+  }
+
+  /** True if followed messages or the election timers lead to the next sentence. */
+  get isWorthWatching(): boolean {
     const view = this.#uses.live.frame?.view;
-    if (!this.isDormant || !view) {
-      return true;
-    }
-    const recent = this.#run.call("recent", Math.max(0, view.now_us - this.electionTimeoutUs));
-    return lacksLeader(view) || recent.map(actionIn).some(hasConsequences);
+    return this.pacer.isSlow || (view !== undefined && lacksLeader(view) && !this.#isQuiet);
   }
 
-  /** True if the run is quiet, and the narrator has explained all its captions and actions. */
+  /** True if the narrator has explained everything that has occurred. */
   get isFinished(): boolean {
+    // A waiting request may still get a sentence at its next attempt.
+    const waitUs = this.#request ? this.#attemptUs + this.#electionTimeoutUs : 0;
+    const isLate = this.#run.now.at_us >= this.#spokeUs + waitUs;
+    return this.#isQuiet && !this.#faults?.owesOutcome && isLate;
+  }
+
+  get #attemptUs(): number {
+    return this.#request ? this.#run.scenario.clients.request_timeout_us : 0;
+  }
+
+  get #electionTimeoutUs(): number {
     const view = this.#uses.live.frame?.view;
-    if (!this.#isQuiet || this.#captions || this.#faults?.owesOutcome) {
-      return false;
-    }
-    // The run will halt when it is found to be stuck, with a message that names the bug.
-    if (view && hasBug(view) && lacksLeader(view)) {
-      return false;
-    }
-    // A waiting request may still get an answer, or a sentence, at its next attempt.
-    const { scenario, now, nextActionUs } = this.#run;
-    const attemptUs = this.#request
-      ? scenario.clients.request_timeout_us + this.electionTimeoutUs
-      : 0;
-    return nextActionUs === Infinity && now.at_us >= this.#spokeUs + attemptUs;
+    return view ? electionTimeoutUs(this.#run, view) : 0;
   }
 
   get #isQuiet(): boolean {
     const { isRead, isUpToDate } = this.pacer;
-    return this.#uses.pace.quiet.holds(isRead && isUpToDate, this.electionTimeoutUs);
+    return isRead && isUpToDate && this.#uses.pace.quiet.hasLasted(this.#electionTimeoutUs);
+  }
+
+  /** True if a message that the reader should follow may leave at any time. */
+  get #isBusy(): boolean {
+    if (this.#captions && !this.pacer.mayFollow) {
+      return false;
+    }
+    const hasWorkload = this.#uses.live.frame?.view.workload.operations_per_second;
+    // A run with a workload is never quiet, but its own messages are not followed.
+    const isRoutine = hasWorkload && !this.#request && this.#faults?.isOver;
+    return !isRoutine && !this.#isQuiet;
+  }
+
+  get #captionGoal(): Goal | undefined {
+    return this.#captions && captionGoal(this.#captions.steps, this.#run);
   }
 
   get delaysHalt(): boolean {
@@ -164,15 +192,22 @@ export class LiveTour implements Flow {
       }
       status.clear();
     }
-    if (elapsedMs > 0) {
-      this.#hurry?.plan(us, elapsedMs, speed);
-    }
-    const hurriesToUs = Math.min(pace.hurriesToUs, this.#isQuiet ? Infinity : us + BUSY_STEP_US);
-    const untilUs = pacer.after(us, elapsedMs, speed, hurriesToUs);
+    this.hurry.plan(us, elapsedMs, speed);
+    const stepUs = this.#isBusy ? us + BUSY_STEP_US : Infinity;
+    const pacedUs = pacer.after(us, elapsedMs, speed, Math.min(pace.hurriesToUs, stepUs));
+    // No sentence slows the way to a caption's next message, which must be seen from its start.
+    const mayMiss = this.#captions && (!isRead || pace.hurriesToUs > 0);
+    const untilUs = mayMiss ? Math.min(pacedUs, stepUs) : pacedUs;
     // A recorded action must not cut a sentence short, as only the reader may.
-    const isEarly = !isRead && untilUs >= this.#run.nextActionUs;
-    this.#isBlocked = isEarly && pacer.isReading && !pacer.isAtEnd;
-    return isEarly ? undefined : untilUs;
+    this.#delaysAction = !isRead && untilUs >= this.#run.nextActionUs;
+    this.#isBlocked = this.#delaysAction && pacer.isReading && !pacer.isAtEnd;
+    return this.#delaysAction ? undefined : untilUs;
+  }
+
+  /** Counts the shown sentence as read. */
+  endReading(): void {
+    this.pacer.endReading();
+    this.#updatesSlide = false;
   }
 
   stopsAt(notice: Notice): boolean {
@@ -192,13 +227,14 @@ export class LiveTour implements Flow {
     }
     this.isDormant = false;
     this.#isBlocked = false;
-    this.#hurry = undefined;
+    this.#updatesSlide = false;
+    this.hurry.aim(undefined);
   }
 
   ended(): void {
     // A reader who skips a request does not want the next one in full.
     const { frame } = this.#uses.live;
-    if (this.#request && frame) {
+    if (this.#request && !this.#captions && frame) {
       this.#topics.add(this.#topic, frame.view.events);
     }
     this.#owner.ended();
@@ -210,31 +246,39 @@ export class LiveTour implements Flow {
     } else {
       this.#report(view, notices);
     }
-    const isReserved = this.#owner.room()?.line === "reserved";
-    const actionUs = isReserved && this.#isQuiet ? this.#run.nextActionUs : Infinity;
-    if (actionUs !== this.#hurry?.actionUs) {
-      this.#hurry = actionUs < Infinity ? new Hurry(actionUs) : undefined;
+    const { pacer, slide } = this;
+    this.#updatesSlide &&= pacer.isReading;
+    if (slide) {
+      slide.untilEvents = view.events;
+    }
+    if (slide && pacer.fact && this.#updatesSlide) {
+      Object.assign(slide, this.#pictureOf(pacer.fact, view));
+    }
+    const caption = this.#captionGoal;
+    if (caption) {
+      this.hurry.aim(caption, pacer.isRead && pacer.isUpToDate && !pacer.isSlow);
+    } else {
+      const mayHurry = this.#owner.room()?.line === "reserved" && this.#isQuiet;
+      this.hurry.aim(mayHurry ? actionGoal(this.#run) : undefined);
     }
   }
 
   #report(view: View, notices: readonly Notice[]): void {
     const { pacer, waits } = this;
-    const { fact } = pacer;
+    const { fact, begun } = pacer;
     this.#run.enter((world) =>
       this.#advance(world, view, this.#hasBegun ? notices : noticesAtStart(world, notices)),
     );
     const isFree = !this.#request && !this.#note && pacer.isRead;
     this.isDormant =
-      isFree &&
-      pacer.isUpToDate &&
-      this.#captions?.isOver !== false &&
-      this.#faults?.isOver !== false;
-    const hasEnded =
-      isFree && !this.#faults?.isRepairing && pacer.fact && KINDS[pacer.fact.kind].endsStory;
+      isFree && pacer.isUpToDate && !this.#captions && this.#faults?.isOver !== false;
+    const hasEnded = this.#captions
+      ? this.#captions.isOver && pacer.isRead
+      : isFree && !this.#faults?.isRepairing && pacer.fact && KINDS[pacer.fact.kind].endsStory;
     this.waits = !this.isDormant && !pacer.isIdle && !hasEnded;
     if (pacer.fact && pacer.fact !== fact) {
       this.#spokeUs = view.now_us;
-      this.#record(pacer.fact, view);
+      this.#record(pacer.fact, view, pacer.begun > begun);
     }
     if (view.violation && !this.delaysHalt) {
       this.#uses.pace.remove(this);
@@ -245,12 +289,12 @@ export class LiveTour implements Flow {
 
   #advance(world: Simulation, view: View, notices: readonly Notice[]): void {
     const { pacer } = this;
-    const lingers = !this.waits || (this.#captions && pacer.isRead);
-    if (lingers && notices.some((notice) => isMilestone(notice) || actionIn(notice))) {
+    const hasNews = notices.some((notice) => isMilestone(notice) || actionIn(notice));
+    if (hasNews && !this.waits && !this.#captions) {
       // The last sentence has stayed as the outcome, and is now out of date.
       pacer.dismiss();
     }
-    this.#chooseCaptions(world, view);
+    this.#chooseCaptions(view, notices);
     this.#chooseRequest(view, notices);
     this.#chooseFaults(view, notices);
     this.#hasBegun = true;
@@ -260,8 +304,10 @@ export class LiveTour implements Flow {
     }
     pacer.observe(world, view, notices, this.#reporters);
     if (this.#request?.isOver) {
-      this.#topics.add(this.#topic, view.events);
       this.#request = undefined;
+      if (!this.#captions) {
+        this.#topics.add(this.#topic, view.events);
+      }
     }
     if (pacer.isRead && !this.#request && (!this.#note?.isPending || pacer.isIdle)) {
       this.#chooseNote(world, view);
@@ -269,7 +315,8 @@ export class LiveTour implements Flow {
   }
 
   get #reporters(): Reporter[] {
-    return [this.#captions, this.#faults, this.#request, this.#note].flatMap((it) => it ?? []);
+    const own = [this.#faults, this.#request, this.#note].flatMap((it) => it ?? []);
+    return this.#captions ? [this.#captions, ...own.map(muted)] : own;
   }
 
   /** Adds a note to the sentence that has been read, if one fits and is new. */
@@ -290,20 +337,30 @@ export class LiveTour implements Flow {
     }
   }
 
-  #chooseCaptions(world: Simulation, view: View): void {
+  #chooseCaptions(view: View, notices: readonly Notice[]): void {
+    const { pacer } = this;
     const { room } = this.#owner;
     const steps =
       room()?.line === "reserved" ? captionsAt(this.#uses.store.state, view.events) : [];
-    if (!this.#hasBegun) {
+    if (!this.#hasBegun && steps.length > 0) {
+      const fits = (text: string) => room()?.fits?.(text) ?? true;
+      const shown = this.#shown?.kind === "caption" ? this.#shown : undefined;
+      this.#captions = new CaptionReporter(steps, this.#run, fits);
       // In the middle of a run, the current caption has been on screen already.
-      const next = view.now_us === 0 ? 0 : world.story().length;
-      this.#captions = new CaptionReporter(steps, next, () => Boolean(room()?.isNarrow));
+      const current = (shown || view.now_us > 0) && this.#captions.resume(shown);
+      if (current) {
+        pacer.resume(current);
+      }
     }
-    if (steps.length === 0) {
-      this.pacer.drop(({ kind }) => kind === "caption");
-    }
-    if (steps.length === 0 || (this.#captions?.isOver && this.pacer.isRead)) {
+    // A figure stands at the end of its last caption, and must get no other sentence there.
+    const endUs = this.#captions?.endUs ?? Infinity;
+    const isPast = view.now_us > endUs || (view.now_us === endUs && notices.some(actionIn));
+    if (this.#captions && (steps.length === 0 || (isPast && pacer.isRead))) {
+      pacer.drop(({ kind }) => kind === "caption");
+      // The muted reporters take their facts for told.
       this.#captions = undefined;
+      this.#faults = undefined;
+      this.#request = undefined;
     }
   }
 
@@ -313,8 +370,7 @@ export class LiveTour implements Flow {
     const direct = notices.map(directPutIn).findLast(Boolean);
     const client = own?.current && !own.away ? own : direct && clientIn(view, direct.client);
     const request = client?.current && { client: client.id, ...client.current };
-    // The captions describe their author's requests.
-    if (!request || this.#captions) {
+    if (!request) {
       return;
     }
     const followed = this.#request?.follows(request) ? this.#request : undefined;
@@ -346,34 +402,56 @@ export class LiveTour implements Flow {
     const hasFault = this.#faults?.hasFault || notices.map(actionIn).some(hasConsequences);
     // A reader who sends a request during the first election wants the answer.
     const isImpatient = this.#request && view.counters.committed_entries === 0 && !hasFault;
-    if (this.#captions || isImpatient) {
+    if (isImpatient && !this.#captions) {
       this.#faults = undefined;
     } else {
       this.#faults ??= new FaultReporter(this.#run.scenario);
     }
   }
 
-  /** Keeps a fact for “Narration”, which lists the captions by itself. */
-  #record(fact: Fact, view: View | undefined): void {
-    const { store } = this.#uses;
-    if (!view || fact.kind === "caption") {
+  /** Keeps a fact, so that it can be read again. With `begins`, the fact is a new sentence on screen. */
+  #record(fact: Fact, view: View | undefined, begins = false): void {
+    if (!view) {
       return;
     }
+    const { store } = this.#uses;
     const { events, now_us: atUs } = view;
-    // After a seek, the later facts are explained anew.
-    const past = (store.state.told ?? []).filter((it) =>
-      it.events === events ? JSON.stringify(it.fact) !== JSON.stringify(fact) : it.events < events,
-    );
-    // Each vote names another voter, so only the other counts replace their line.
-    const replaces = isRecount(past.at(-1)?.fact, fact) && fact.kind !== "vote";
-    const told = [...(replaces ? past.slice(0, -1) : past), { fact, events, atUs }];
-    store.set({ told: told.slice(-TOLD_MAX) });
+    const slide = begins
+      ? { ...this.#pictureOf(fact, view), fromEvents: events, untilEvents: events }
+      : undefined;
+    store.set({ told: withTold(store.state.told ?? [], { fact, events, atUs, slide }) });
+    if (slide) {
+      if (this.slide) {
+        this.slide.untilEvents = events;
+      }
+      this.slide = slide;
+      this.#updatesSlide = true;
+    }
+  }
+
+  #pictureOf(fact: Fact, { events, now_us }: View) {
+    const { followedMessages } = this.pacer;
+    return { fact, moment: { events, at_us: now_us }, followedMessages };
   }
 }
 
-/** True if a replica could win an election, and no leader reaches a majority. */
-function lacksLeader(view: View): boolean {
-  return !isViable(view, view.leader) && view.replicas.some((it) => canWin(view, it));
+/** Returns a reporter that follows the same messages, and reports nothing. */
+function muted(reporter: Reporter): Reporter {
+  return {
+    report(change) {
+      reporter.report(change);
+      return [];
+    },
+    get followedMessages() {
+      return reporter.followedMessages;
+    },
+    get stopsUs() {
+      return reporter.stopsUs;
+    },
+    get isOver() {
+      return reporter.isOver;
+    },
+  };
 }
 
 /** A tour may begin right after an event, as a link to the moment of a crash does. It then reports that event too. */

@@ -17,7 +17,7 @@ const ENTRIES_IN_SIGHT = 4;
 
 /** Remembers at which event each topic was explained, so that a rewound run explains it there again. */
 export class Topics {
-  readonly #events = new Map<string, number>();
+  #events = new Map<string, number>();
 
   has(topic: string): boolean {
     return this.#events.has(topic);
@@ -25,6 +25,14 @@ export class Topics {
 
   add(topic: string, events: number): void {
     this.#events.set(topic, this.#events.get(topic) ?? events);
+  }
+
+  /** Returns a function that brings back the topics that are known now. */
+  save(): () => void {
+    const saved = new Map(this.#events);
+    return () => {
+      this.#events = saved;
+    };
   }
 
   forgetFrom(events: number): void {

@@ -17,6 +17,8 @@ const VOTE_MS = 1200;
 const SLOW_MS_MAX = 3000;
 /** and the sentence stays for at most this long. */
 const LINGER_MS = 6000;
+/** A caption may cover a whole request, so its messages get this long in all. The last one must not delay the end. */
+const CAPTION_SLOW_MS_MAX = 6000;
 
 /** The reading time that is left of a sentence whose end is held. Any frame uses it up. */
 const HELD_MS = Number.MIN_VALUE;
@@ -36,6 +38,8 @@ export class Pacer {
   #queue: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
+  /** The wall time for which messages have been slow since the sentence was read. */
+  #slowMs = 0;
   #followedMessages: readonly MessageInFlight[] = [];
   #stopsUs: readonly number[] = [];
   /** The virtual time that must not be reached before the sentence has been read. */
@@ -74,14 +78,27 @@ export class Pacer {
     return !this.#isBehind;
   }
 
-  /** True if there has been nothing to say for a while. */
+  /** True if there has been nothing to say for a while. A caption stays until the next one. */
   get isIdle(): boolean {
-    return this.isRead && this.#unreadMs < -LINGER_MS;
+    return this.isRead && this.#unreadMs < -LINGER_MS && this.fact?.kind !== "caption";
+  }
+
+  /** True if the sentence has time left in which its messages may be slow. */
+  get mayFollow(): boolean {
+    const { fact } = this;
+    return fact?.kind === "caption"
+      ? this.#slowMs < (fact.isLast ? SLOW_MS_MAX : CAPTION_SLOW_MS_MAX)
+      : this.#unreadMs > -SLOW_MS_MAX;
+  }
+
+  /** True if time is slow for a message, or for the disk write that precedes it. */
+  get isSlow(): boolean {
+    return this.mayFollow && (this.#followedMessages.length > 0 || this.#isWriting);
   }
 
   /** The messages that are stressed, and move slowly. */
   get followedMessages(): readonly MessageInFlight[] {
-    return this.#unreadMs > -SLOW_MS_MAX ? this.#followedMessages : [];
+    return this.mayFollow ? this.#followedMessages : [];
   }
 
   get #motion(): Motion {
@@ -105,6 +122,11 @@ export class Pacer {
       this.#isBehind = false;
       this.#update({ world, before, view, notices, flight: flightIn(world) }, reporters);
     }
+  }
+
+  /** Shows a sentence that the reader has read before. */
+  resume(fact: Fact): void {
+    this.#begin(fact, 0);
   }
 
   /** Takes note of a frame in which nothing of interest has occurred. */
@@ -148,8 +170,7 @@ export class Pacer {
     const spentMs = elapsedMs * readingSpeedup(speed);
     const unreadMs = this.#unreadMs;
     this.#unreadMs -= spentMs;
-    // A routine request is slower than its sentence, and the sentence ends with the request.
-    if (this.holdsEnd && unreadMs > 0 && this.#motion !== "quick_arrivals") {
+    if (this.holdsEnd && unreadMs > 0) {
       this.#unreadMs = Math.max(HELD_MS, this.#unreadMs);
     }
     const hasArrived = this.hasWaitingFacts || us >= this.#limitUs - 1;
@@ -158,6 +179,7 @@ export class Pacer {
       return us;
     }
     const pacedUs = this.#pacedUs(us, spentMs, unreadMs);
+    this.#slowMs += unreadMs <= 0 && this.isSlow ? spentMs : 0;
     const untilUs = Math.max(Math.min(us + elapsedMs * 1000 * speed, pacedUs), hurriesToUs);
     // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
     const stopsUs = [...this.#stopsUs, ...this.#followedMessages.map(endUs)].filter(
@@ -198,9 +220,7 @@ export class Pacer {
     }
     const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
     if (next) {
-      this.fact = next;
-      this.begun += 1;
-      this.#unreadMs = readingMs(factText(next));
+      this.#begin(next, readingMs(factText(next)));
     }
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#followedMessages = active.flatMap(({ followedMessages }) => followedMessages);
@@ -208,6 +228,13 @@ export class Pacer {
     const isMoving = this.#motion !== "rests" && this.#motion !== "any_message";
     this.#isWriting = isMoving && change.view.replicas.some(({ writing }) => writing);
     this.#limitUs = this.#limitOf(change);
+  }
+
+  #begin(fact: Fact, unreadMs: number): void {
+    this.fact = fact;
+    this.begun += 1;
+    this.#unreadMs = unreadMs;
+    this.#slowMs = 0;
   }
 
   #limitOf({ view, flight }: Change): number {

@@ -98,8 +98,14 @@ export class RequestReporter implements Reporter {
   }
 
   /** If the time of the next attempt or reply is unknown, a frame must be too short for its message to arrive unseen. */
-  #stopUs(hop: Hop | undefined, { asked }: RequestView, view: View): number {
-    const isUnknown = asked === undefined || (!hop && awaitsDisk(view, asked));
+  #stopUs(hop: Hop | undefined, { asked, attempts }: RequestView, view: View): number {
+    const replica = view.replicas[(asked ?? 0) - 1];
+    // A replica that knows no leader keeps the request for a while, and then redirects it.
+    const isKept =
+      replica?.status === "running" &&
+      replica.leader === undefined &&
+      !this.#isRepetitive(attempts, view);
+    const isUnknown = asked === undefined || (!hop && (isKept || awaitsDisk(view, asked)));
     return (isUnknown ? undefined : this.#deadlineUs) ?? view.now_us + USUAL_LATENCY_US / 2;
   }
 

@@ -5,77 +5,86 @@ import type { Frame } from "../session.js";
 import type { RunningWorld } from "../world/running-world.js";
 import type { LiveTour } from "./live.js";
 
-/** Without a later action, the step waits for a sentence for this many election timeouts. */
-const TIMEOUTS = 2;
+interface Options {
+  /** True if the sentence that is being read is the step's own. */
+  readonly finishes: boolean;
+  /** True if the reader has pressed again, and so does not want to watch the way to the sentence. */
+  readonly isRushed: boolean;
+  /** The time at which the figure ends on its last caption. */
+  readonly figureEndUs: number;
+}
 
 export class SentenceStep implements Step {
   isOver = false;
   readonly #uses: Uses<"pace">;
   readonly #run: RunningWorld;
   readonly #tour: LiveTour;
-  /** True if the reader has pressed again, and so does not want to watch the way to the sentence. */
-  readonly #isRushed: boolean;
+  readonly #options: Options;
   /** The number of sentences that had begun before this step's own. */
   #before: number;
+  /** The time from which the step waits for a sentence: that of the press, or of a later caption or action. */
+  #fromUs: number;
+  /** The time at which the step stops waiting. */
   #endUs = 0;
+  /** True while the step only makes sure that nothing follows, which the reader need not watch. */
+  #isSearching = false;
 
-  /** With `finishes`, the sentence that is being read is the step's own. */
-  constructor(
-    uses: Uses<"pace">,
-    run: RunningWorld,
-    tour: LiveTour,
-    { finishes, isRushed }: { finishes: boolean; isRushed: boolean },
-  ) {
+  constructor(uses: Uses<"pace">, run: RunningWorld, tour: LiveTour, options: Options) {
     this.#uses = uses;
     this.#run = run;
     this.#tour = tour;
-    this.#isRushed = isRushed;
-    this.#before = tour.pacer.begun - Number(finishes);
-    this.#waitFrom(run.now.at_us);
-    if (!finishes) {
-      tour.pacer.endReading();
+    this.#options = options;
+    this.#before = tour.pacer.begun - Number(options.finishes);
+    this.#fromUs = run.now.at_us;
+    this.#plan();
+    if (!options.finishes) {
+      tour.endReading();
     }
   }
 
-  get #hasSentence(): boolean {
+  get hasSentence(): boolean {
     return this.#tour.pacer.begun > this.#before;
   }
 
   get hurriesToUs(): number {
-    return this.#isRushed && !this.#hasSentence && !this.isOver ? this.#endUs : 0;
+    const hurries = this.#options.isRushed || this.#isSearching;
+    return hurries && !this.hasSentence && !this.isOver ? this.#endUs : 0;
   }
 
-  after(): number {
-    return this.#hasSentence ? Infinity : this.#endUs;
+  after(us: number): number {
+    return this.hasSentence ? Infinity : Math.max(us, this.#endUs);
   }
 
   observe({ nowUs }: Frame): void {
     const tour = this.#tour;
-    const { pacer } = tour;
     // A halt would cover the captions that have not been shown yet.
-    pacer.holdsEnd = this.#hasSentence && !this.#uses.pace.isHalting;
-    if (this.#hasSentence) {
-      this.isOver = pacer.isAtEnd || !tour.waits;
-    } else if (this.#run.nextActionUs < Infinity) {
-      this.#waitFrom(nowUs);
+    tour.pacer.holdsEnd = this.hasSentence && !this.#uses.pace.isHalting;
+    if (this.hasSentence) {
+      this.isOver = tour.isAtEnd || !tour.waits;
     } else {
-      this.isOver = nowUs >= this.#endUs || !tour.awaitsNews;
+      const isLast = this.#plan();
+      this.#isSearching = isLast && !tour.isWorthWatching;
+      this.isOver = nowUs >= this.#endUs;
     }
   }
 
   /** An action has cut the sentence short, so the step plays the action's own. */
   changed(): void {
     this.#before = this.#tour.pacer.begun;
-    this.#waitFrom(this.#run.now.at_us);
+    this.#fromUs = this.#run.now.at_us;
+    this.#isSearching = false;
+    this.#plan();
   }
 
   ended(): void {
     this.#tour.pacer.holdsEnd = false;
   }
 
-  #waitFrom(us: number): void {
-    const { nextActionUs } = this.#run;
-    const { electionTimeoutUs } = this.#tour;
-    this.#endUs = (nextActionUs < Infinity ? nextActionUs : us) + TIMEOUTS * electionTimeoutUs;
+  /** Sets the end of the wait. Returns true if no caption or action is left. */
+  #plan(): boolean {
+    const { nextUs, silenceUsMax } = this.#tour;
+    this.#fromUs = nextUs < Infinity ? nextUs : this.#fromUs;
+    this.#endUs = Math.min(this.#fromUs + silenceUsMax, this.#options.figureEndUs);
+    return nextUs === Infinity;
   }
 }

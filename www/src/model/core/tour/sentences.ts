@@ -20,8 +20,6 @@ import type { Tally } from "../../../picture/scene/scene.js";
 import type { Availability, ElectionFact, Fact, RequestFact } from "./facts.js";
 import { isMajority } from "./hops.js";
 
-/** A narrow line holds about this many words. */
-const NARROW_WORDS = 18;
 /** A line has room for this many faults. */
 const FAULTS_MAX = 3;
 
@@ -34,7 +32,10 @@ export function factText(fact: Fact): string {
   switch (fact.kind) {
     case "caption":
       // Another language may have fewer parts.
-      return keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
+      return keepPairs(
+        captionParts(fact.text, fact.wordsMax ?? Infinity)[fact.part ?? -1] ??
+          translated(fact.text),
+      );
     case "no_op":
       return say(words.no_op, { leader, index: fact.index });
     case "heartbeats":
@@ -119,9 +120,9 @@ export function outcomeText(notice: Notice): string {
     : joined("sentences", [holds(answer.not_swapped.found), words.answers_not_swapped]);
 }
 
-/** Divides a caption, in the reader's language, into parts that fit a narrow line. */
-export function captionParts(english: string): string[] {
-  return partsOf(translated(english), NARROW_WORDS);
+/** Divides a caption, in the reader's language, into parts of at most this many words. */
+export function captionParts(english: string, wordsMax: number): string[] {
+  return partsOf(translated(english), wordsMax);
 }
 
 function availabilityText(availability: Availability): string {

@@ -3,10 +3,12 @@
  * waits for the visible sentence while the switch is on, unless the reader has skipped. A tour changes only the pace
  * and what the stage stresses, so the run is the same with and without it.
  */
+import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { Notice } from "../../../../pkg/raftarium.js";
 import type { By } from "../activity.js";
+import type { When } from "../events.js";
 import type { Uses } from "../modules.js";
-import type { Flow } from "../pace.js";
+import { type Flow, type Mode, unheld } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
 import type { State } from "../state.js";
 import { captionsAt } from "../time/narration.js";
@@ -15,31 +17,44 @@ import { lineOf } from "./line.js";
 import { LiveTour } from "./live.js";
 import { Topics } from "./notes.js";
 import type { Pacer } from "./pacer.js";
+import { captionedEndUs, captionGoal, hasSettled } from "./plot.js";
 import { Replay } from "./replay.js";
+import { Review } from "./review.js";
 import { SentenceStep } from "./sentence-step.js";
+import { Skipping } from "./skipping.js";
+import { type Slide, toldUntil } from "./told.js";
 import { Voice } from "./voice.js";
 
-type TourState = "unattended" | "explaining" | "skipped" | "moved" | "replaying";
+type TourState = "unattended" | "explaining" | "skipped" | "scripted" | "moved" | "replaying";
 
-/** The reader causes `play`, `act` and `replay`. A script's action counts as `skip`. A seek or a new run is a `move`. */
-type TourEvent = "play" | "act" | "skip" | "move" | "replay" | "replayed";
+/** The reader causes `play`, `act`, `skip` and `replay`. A script's action is `script`. A seek or a new run is a `move`. */
+type TourEvent = "play" | "act" | "skip" | "script" | "move" | "replay" | "replayed";
 
 /** An event that a state does not list leaves that state unchanged. */
 const TRANSITIONS: Record<TourState, Partial<Record<TourEvent, TourState>>> = {
   // An embedded cluster begins here. It keeps its host's timing, and is silent.
   unattended: { play: "explaining", act: "explaining", replay: "replaying" },
-  explaining: { skip: "skipped", replay: "replaying" },
-  skipped: { act: "explaining", move: "moved", replay: "replaying" },
+  explaining: { skip: "skipped", script: "scripted", replay: "replaying" },
+  // Time does not wait, but it still hurries, and a figure still ends.
+  skipped: { act: "explaining", script: "scripted", move: "moved", replay: "replaying" },
+  scripted: { act: "explaining", move: "moved", replay: "replaying" },
   // A script may have made the move, so only the reader's “Play” brings the waits back.
-  moved: { play: "explaining", act: "explaining", skip: "skipped", replay: "replaying" },
-  replaying: { replayed: "explaining", act: "explaining", skip: "skipped" },
+  moved: {
+    play: "explaining",
+    act: "explaining",
+    skip: "skipped",
+    script: "scripted",
+    replay: "replaying",
+  },
+  replaying: { replayed: "explaining", act: "explaining", skip: "skipped", script: "scripted" },
 };
 
 /** The room that an element has for the line. */
 export interface TourRoom {
   /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */
   readonly line: "reserved" | "on_demand" | "none";
-  readonly isNarrow: boolean;
+  /** True if the line has room for a text. By default, it has room for any. */
+  fits?(text: string): boolean;
   /** True if no other part shows the scenario's title. */
   readonly needsTitle?: boolean;
   /** True if the headline takes the place of the line whenever there is nothing to tell. */
@@ -48,7 +63,7 @@ export interface TourRoom {
   readonly ends?: boolean;
 }
 
-type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
+type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions" | "time">;
 
 export class Tour {
   /** The room is undefined in a lesson, whose guide does the explaining. */
@@ -58,6 +73,10 @@ export class Tour {
   readonly #topics = new Topics();
   #state: TourState = "unattended";
   #live: LiveTour | undefined;
+  #skipping: Skipping | undefined;
+  #review: Review | undefined;
+  /** The moment that the run had reached before the latest action. */
+  #seen: When = { events: 0, at_us: 0 };
   #replay: { replay: Replay; flow: Flow } | undefined;
   /** True once the figure has rested. It then goes on for good, until a seek or a new run. */
   #hasRested = false;
@@ -77,6 +96,11 @@ export class Tour {
     return this.#replay?.replay.pacer ?? (this.#live?.isDormant ? undefined : this.#live?.pacer);
   }
 
+  /** The sentence that “Step back” or “Step forward” has brought back. */
+  get slide(): Slide | undefined {
+    return this.#review?.slide;
+  }
+
   /** The switch “Slow down and explain each step”. From 1× it has no effect, and so reads as off. */
   get isOn(): boolean {
     const { platform, state } = this.#uses.store;
@@ -90,21 +114,31 @@ export class Tour {
 
   /** True while the tour hurries too fast for single messages to be seen. */
   get isFast(): boolean {
-    return this.#live?.isFast ?? false;
+    return (this.#live ?? this.#skipping)?.hurry.isFast ?? false;
   }
 
-  /** Plays the next sentence, and pauses at its end. Returns false if there is nothing to wait for. */
+  /** Plays the next sentence and pauses at its end, or returns to one. Returns false if the narrator cannot speak. */
   step(run: RunningWorld): boolean {
     const { store, live, status, pace } = this.#uses;
-    const { statusLine, harm } = store.state;
+    const { statusLine, harm, isResting } = store.state;
+    if (isResting) {
+      status.show(words.at_the_end, "moment");
+      return true;
+    }
+    const review = this.#review?.isShownIn(run) ? this.#review : undefined;
+    if (review && this.#walk(review, () => review.forward())) {
+      return true;
+    }
     // As at “Play”, a run that can go on leaves its halt, whose message covers the line.
     if (harm && !live.frame?.view.violation) {
       store.closeFailure();
     }
-    const isRushed = pace.isStepping;
+    const isRushed = pace.step !== undefined;
     // A reader who watches a paused picture, or who presses again, has had the sentence that is on screen.
     const isCovered = statusLine !== undefined && statusLine.kind !== "moment";
-    const had = (isRushed || !pace.playing) && !isCovered ? this.#live?.pacer.begun : undefined;
+    const hasRead = (isRushed || !pace.playing) && !isCovered;
+    const before = this.#live ?? review?.resume();
+    const had = hasRead ? before?.pacer.begun : undefined;
     this.on("act");
     this.#applyRule(true);
     live.loop?.drawNow();
@@ -112,13 +146,35 @@ export class Tour {
     if (!tour || run !== live.run || live.frame?.view.violation) {
       return false;
     }
-    if (!tour.awaitsNews && run.nextActionUs === Infinity) {
-      return false;
-    }
     const finishes = tour.pacer.isReading && tour.pacer.begun !== had;
+    const figureEndUs = this.#hasRested ? Infinity : this.#figureEndUs;
+    const step = new SentenceStep(this.#uses, run, tour, { finishes, isRushed, figureEndUs });
     status.clear();
-    pace.step(new SentenceStep(this.#uses, run, tour, { finishes, isRushed }));
+    pace.enter({ kind: "step", step });
     return true;
+  }
+
+  /** Brings back the previous sentence, with its picture. */
+  stepBack(run: RunningWorld): void {
+    // The sentence of a replay is not one of the run's.
+    this.on("replayed");
+    const shown = this.#review?.isShownIn(run) ? this.#review : undefined;
+    const review = shown ?? new Review(this.#uses, run, this.#live, this.#topics);
+    this.#walk(review, () => review.back());
+  }
+
+  /** Lets a review move the run. It is kept only afterwards, because any seek ends the present review. */
+  #walk<T>(review: Review, move: () => T): T {
+    const { live, pace } = this.#uses;
+    this.#review = undefined;
+    const result = move();
+    pace.enter({ kind: "stepped" });
+    if (review.isShownIn(live.run)) {
+      this.#review = review;
+      this.on("act");
+      this.#publish();
+    }
+    return result;
   }
 
   /** Takes note of the reader's choice with the switch, which overrides a host's speed. */
@@ -130,7 +186,7 @@ export class Tour {
   on(event: TourEvent): void {
     const next = TRANSITIONS[this.#state][event];
     const lacksLine = next && event === "play" && this.room?.line !== "reserved";
-    this.#state = lacksLine ? "skipped" : (next ?? this.#state);
+    this.#state = lacksLine ? "scripted" : (next ?? this.#state);
     if (this.#replay && this.#state !== "replaying") {
       this.#uses.pace.remove(this.#replay.flow);
     }
@@ -145,23 +201,19 @@ export class Tour {
 
   /** Takes note of a new run. One that a script has opened keeps its timing until the reader plays or acts. */
   opened(by: By): void {
-    this.on(by === "person" && this.room?.line !== "on_demand" ? "act" : "skip");
+    this.on(by === "person" && this.room?.line !== "on_demand" ? "act" : "script");
     this.on("move");
   }
 
   /** Takes note of an action or a request that has been applied. */
   acted(by: By): void {
     const { store, live } = this.#uses;
-    // An action after going back in time abandons the future, and so its sentences.
-    const events = live.frame?.view.events ?? 0;
-    const told = store.state.told?.filter((it) => it.events <= events);
-    store.set({ told, hasUnseenStart: false });
+    store.set({ hasUnseenStart: false });
     if (by === "person") {
       // The next frame must find the action in the recording, because it may end the captions.
       live.run?.checkpoint();
     }
-    this.on(by === "person" ? "act" : "skip");
-    this.#endRest();
+    this.#branch(by === "person" ? "act" : "script");
     this.#applyRule(true);
   }
 
@@ -182,80 +234,143 @@ export class Tour {
     });
   }
 
-  /** Begins or ends the live tour. A paused run has nothing to explain, unless the reader has just acted. */
+  /** Begins or ends the narrator's flows. A paused run has nothing to explain, unless the reader has just acted. */
   #applyRule(hasNews = this.#uses.pace.playing): void {
     const { store, live, pace } = this.#uses;
     const { failure, seeking } = store.state;
+    const { run } = live;
+    const isExplaining = this.#state === "explaining" && this.isOn;
     // The message about a failure covers the line.
-    const isVisible = this.room !== undefined && this.room.line !== "none" && !failure;
-    const waits = this.#state === "explaining" && this.isOn && isVisible;
+    const waits = isExplaining && this.room !== undefined && this.room.line !== "none" && !failure;
+    const hurries = this.#state === "skipped" && this.stepsBySentence && !failure;
+    const review = this.#review?.isShownIn(run) ? this.#review : undefined;
+    if (this.#review && (!review || !isExplaining || hasNews)) {
+      this.#review = undefined;
+      this.#publish();
+    }
     if (this.#live && !waits) {
       pace.remove(this.#live);
-    } else if (!this.#live && waits && hasNews && live.run && !seeking) {
-      this.#live = new LiveTour(this.#uses, live.run, this.#topics, {
-        room: () => this.room,
-        changed: () => this.#publish(),
-        ended: () => {
-          this.#live = undefined;
-          pace.endStep();
-          this.#publish();
-        },
-      });
+    } else if (!this.#live && waits && hasNews && run && !seeking) {
+      this.#live = review?.resume() ?? this.#newTour(run, review?.slide);
       pace.add(this.#live);
     }
+    if (this.#skipping && !hurries) {
+      pace.remove(this.#skipping);
+    } else if (!this.#skipping && hurries && run && !seeking) {
+      this.#skipping = new Skipping(this.#uses, run, () => {
+        this.#skipping = undefined;
+      });
+      pace.add(this.#skipping);
+    }
+  }
+
+  #newTour(run: RunningWorld, shown: Slide | undefined): LiveTour {
+    const { pace } = this.#uses;
+    const owner = {
+      room: () => this.room,
+      changed: () => this.#publish(),
+      ended: () => {
+        this.#live = undefined;
+        if (pace.step) {
+          pace.continueAs({ kind: "playing" });
+        }
+        this.#publish();
+      },
+    };
+    return new LiveTour(this.#uses, run, this.#topics, owner, shown?.fact);
   }
 
   #publish(): void {
     const { store } = this.#uses;
-    const line = lineOf(store.state, this.room, this.#live, this.#replay?.replay);
+    const line = lineOf(store.state, this.room, this.#live, this.#replay?.replay, this.slide?.fact);
     if (line?.text !== store.state.line?.text || line?.kind !== store.state.line?.kind) {
       store.set({ line });
     }
   }
 
   #drawn(notices: readonly Notice[]): void {
+    const { live, status, pace } = this.#uses;
+    const { events = 0, now_us = 0 } = live.frame?.view ?? {};
+    this.#seen = { events, at_us: now_us };
     if (this.room && this.#state !== "unattended") {
       this.voice.follow(notices);
     }
     if (this.room?.line === "on_demand" && this.#live?.isDormant) {
-      this.on("skip");
+      this.on("script");
     }
     this.#applyRule();
-    if (this.#isAtEnd) {
+    const { step } = pace;
+    const hasFoundNothing = step instanceof SentenceStep && step.isOver && !step.hasSentence;
+    if (this.#isAtEnd || (hasFoundNothing && this.#mayEnd)) {
       this.#hasRested = true;
-      this.#uses.pace.rest();
+      pace.enter({ kind: "ended" });
+    } else if (hasFoundNothing) {
+      pace.enter({ kind: "stepped" });
+      status.show(words.nothing_follows, "nothing_follows");
     }
+  }
+
+  /** True for a figure with captions or actions, unless it has a workload, which never ends. */
+  get #mayEnd(): boolean {
+    const { store, live } = this.#uses;
+    const { run, frame } = live;
+    // A promise of an answer would hang while the run rests.
+    if (!this.room?.ends || !run || run.waiting > 0 || frame?.view.workload.operations_per_second) {
+      return false;
+    }
+    const plot = [captionsAt(store.state, 0), run.scenario.actions, run.openedActions];
+    return plot.some((steps) => steps.length > 0);
+  }
+
+  /** The time at which a figure ends on its last caption, or infinity. */
+  get #figureEndUs(): number {
+    const { store, live } = this.#uses;
+    const { run, frame } = live;
+    return run && frame && this.#mayEnd
+      ? captionedEndUs(captionsAt(store.state, run.now.events), run, frame.view)
+      : Infinity;
   }
 
   get #isAtEnd(): boolean {
     const { store, live, pace } = this.#uses;
-    const { run } = live;
-    // A promise of an answer would hang while the run rests.
-    if (!this.room?.ends || this.#hasRested || !pace.playing || !run || run.waiting > 0) {
+    const { run, frame } = live;
+    const tour = this.#live;
+    const isRead = tour ? tour.pacer.isRead : this.#skipping !== undefined;
+    if (!isRead || this.#hasRested || !pace.playing || !run || !frame || !this.#mayEnd) {
       return false;
     }
-    const plot = [captionsAt(store.state, 0), run.scenario.actions, run.openedActions];
-    return plot.some((steps) => steps.length > 0) && Boolean(this.#live?.isFinished);
+    const { view } = frame;
+    if (captionGoal(captionsAt(store.state, view.events), run)) {
+      return false;
+    }
+    return (
+      view.now_us >= this.#figureEndUs ||
+      (hasSettled(run, view, pace.quiet) && (tour?.isFinished ?? true))
+    );
   }
 
-  #endRest(): void {
+  /** Takes note of an action or a request. It abandons the future and its sentences, and lets a figure go on. */
+  #branch(event: "act" | "script"): void {
     const { store, pace } = this.#uses;
+    store.set({ told: toldUntil(store.state.told, this.#seen) });
+    this.on(event);
     if (store.state.isResting) {
       pace.play();
     }
   }
 
   #moved(): void {
-    this.#hasRested = Boolean(this.#uses.store.state.isResting);
-    this.#topics.forgetFrom(this.#uses.live.run?.look((world) => world.events) ?? 0);
+    const { store, live } = this.#uses;
+    this.#seen = live.run?.now ?? this.#seen;
+    this.#hasRested = Boolean(store.state.isResting) || this.#seen.at_us > this.#figureEndUs;
+    this.#topics.forgetFrom(this.#seen.events);
     this.voice.clear();
     this.on("move");
   }
 
   #replayFlow(replay: Replay): Flow {
-    const { store, display, pace } = this.#uses;
-    const wasPaused = !pace.playing;
-    const wasResting = store.state.isResting;
+    const { display, pace } = this.#uses;
+    const before: Mode = pace.step ? { kind: "stepped" } : unheld(pace.mode);
     return {
       after: (_us, elapsedMs) => {
         replay.advance(elapsedMs);
@@ -273,18 +388,14 @@ export class Tour {
         this.#replay = undefined;
         display.endReplay();
         replay.free();
-        if (wasResting && pace.playing) {
-          pace.rest();
-        } else if (wasPaused) {
-          pace.pause();
-        }
+        pace.continueAs(before);
         this.on("replayed");
       },
     };
   }
 
   #stateChanged(before: State, after: State): void {
-    const { store, status } = this.#uses;
+    const { store, status, actions } = this.#uses;
     const changes = (...names: (keyof State)[]) => names.some((it) => before[it] !== after[it]);
     // The sentences belong to one branch. An action that starts a branch keeps those of its past.
     const branch = after.branches?.shown;
@@ -297,15 +408,14 @@ export class Tour {
     if (changes("run") && after.run) {
       const { keptEvents } = after.run;
       after.run.scripted = () => {
-        this.on("skip");
-        this.#endRest();
+        actions.prepare();
+        this.#branch("script");
       };
       // A figure that returns to the screen gets a new run, and still rests.
       this.#hasRested = Boolean(after.isResting);
       this.#topics.forgetFrom(keptEvents);
-      store.set({
-        told: keptEvents > 0 ? after.told?.filter((it) => it.events <= keptEvents) : undefined,
-      });
+      const kept = { events: keptEvents, at_us: Infinity };
+      store.set({ told: keptEvents > 0 ? toldUntil(after.told, kept) : undefined });
     } else if (changes("run")) {
       this.voice.clear();
       this.on("move");
@@ -317,7 +427,7 @@ export class Tour {
     } else if (this.pacer && after.playing && !before.playing) {
       status.clear();
     }
-    if (changes("speed", "hasHostSpeed", "failure")) {
+    if (changes("speed", "hasHostSpeed", "failure") || (this.#review && changes("playing"))) {
       this.#applyRule();
     }
     if (changes("shown")) {

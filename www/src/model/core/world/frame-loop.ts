@@ -44,6 +44,8 @@ export interface FrameSink {
 }
 
 export class FrameLoop {
+  /** False until `begin` has reported the seek with which the world may start. */
+  hasBegun = false;
   readonly #run: RunningWorld;
   readonly #pace: Pace;
   readonly #sink: FrameSink;
@@ -132,6 +134,7 @@ export class FrameLoop {
    * start by seeking to the saved moment.
    */
   begin(): void {
+    this.hasBegun = true;
     const progress = this.#run.seekOn();
     if (!progress.done || progress.replayed > 0) {
       this.#arrive(progress);
@@ -143,6 +146,7 @@ export class FrameLoop {
    * its progress.
    */
   seek(request: SeekRequest, atOnce: boolean): void {
+    this.hasBegun = true;
     this.#from ??= this.#run.now;
     const begun = this.#run.seek(request);
     // Most seeks finish in their first time slice, so run that slice now instead of waiting for a

@@ -54,9 +54,9 @@ export class Quiet {
     this.#resumedUs = this.#nowUs;
   }
 
-  /** True if the last sentence has been read, and nothing has changed for the longest election timeout. */
-  holds(isRead: boolean, timeoutUs: number): boolean {
-    return isRead && this.#nowUs - this.#changedUs >= timeoutUs;
+  /** True if nothing has changed for this much virtual time. */
+  hasLasted(us: number): boolean {
+    return this.#nowUs - this.#changedUs >= us;
   }
 
   /** True if only the timers and the heartbeats still move in the picture. */

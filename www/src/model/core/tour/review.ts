@@ -1,0 +1,114 @@
+/** Walks back through the sentences that were told, and forward again, as through slides. */
+import words from "../../../../../src/text/en/status.json" with { type: "json" };
+import type { When } from "../events.js";
+import type { Uses } from "../modules.js";
+import { lastChange } from "../time/last-change.js";
+import type { RunningWorld } from "../world/running-world.js";
+import type { LiveTour } from "./live.js";
+import type { Topics } from "./notes.js";
+import { isAfter, type Slide, slideBefore } from "./told.js";
+
+/** A moment, and the sentence that belongs to it, unless nothing was told there. */
+interface Place {
+  readonly moment: When;
+  readonly slide?: Slide | undefined;
+}
+
+type Needs = Uses<"store" | "status" | "time">;
+
+export class Review {
+  readonly #uses: Needs;
+  readonly #run: RunningWorld;
+  /** The moment of the first step back. The tour that was there goes on when the reader returns to it. */
+  readonly #origin: When;
+  readonly #tour: LiveTour | undefined;
+  readonly #restoreTopics: () => void;
+  /** The places to which “Step forward” returns, the nearest last. */
+  readonly #ahead: Place[] = [];
+  #place: Place;
+
+  constructor(uses: Needs, run: RunningWorld, tour: LiveTour | undefined, topics: Topics) {
+    this.#uses = uses;
+    this.#run = run;
+    this.#origin = run.now;
+    this.#tour = tour;
+    this.#restoreTopics = topics.save();
+    this.#place = { moment: run.now, slide: tour?.waits ? tour.slide : undefined };
+  }
+
+  /** The sentence on screen. */
+  get slide(): Slide | undefined {
+    return this.#place.slide;
+  }
+
+  /** True unless the run has left the review's moment, or the review has met no sentence. */
+  isShownIn(run: RunningWorld | undefined): boolean {
+    const hasSentence = this.slide !== undefined || this.#ahead.length > 0;
+    return hasSentence && run === this.#run && this.#isAt(this.#place.moment);
+  }
+
+  /** Goes to the previous sentence. Where nothing was told, goes to the last change. */
+  back(): void {
+    const { store, status } = this.#uses;
+    const run = this.#run;
+    const { slide, moment } = this.#place;
+    const events = slide?.fromEvents ?? moment.events;
+    const previous = slideBefore(store.state.told ?? [], slide, moment);
+    const toldEvents = previous?.untilEvents ?? -1;
+    const changed = events > toldEvents ? this.#lastChange(events) : 0;
+    if (!previous && !slide && events === 0) {
+      this.#show({ moment: { events: 0, at_us: 0 } });
+      status.show(words.at_the_start);
+      return;
+    }
+    if (slide || this.#ahead.length > 0) {
+      this.#ahead.push(slide ? { moment: slide.moment, slide } : this.#place);
+    }
+    if (previous && changed <= toldEvents) {
+      this.#show({ moment: previous.moment, slide: previous });
+    } else {
+      this.#uses.time.seek({ to: { events: changed } }, { atOnce: true });
+      this.#place = { moment: run.now };
+    }
+  }
+
+  /** Takes back a step back. If none is left, returns to the origin, and returns false. */
+  forward(): boolean {
+    const next = this.#ahead.pop();
+    this.#show(next ?? { moment: this.#origin, slide: this.slide });
+    return next !== undefined;
+  }
+
+  /** Returns the tour that the review has interrupted, if the run is where that tour was. */
+  resume(): LiveTour | undefined {
+    if (!this.#tour || this.#ahead.length > 0 || !this.#isAt(this.#origin)) {
+      return undefined;
+    }
+    this.#restoreTopics();
+    return this.#tour;
+  }
+
+  #isAt(moment: When): boolean {
+    const now = this.#run.look(({ events, nowUs }) => ({ events, at_us: nowUs }));
+    return now !== undefined && !isAfter(now, moment) && !isAfter(moment, now);
+  }
+
+  #lastChange(events: number): number {
+    const run = this.#run;
+    // The search replays events, whose notices have been reported before.
+    run.takeNotices();
+    const changed = run.enter((world) => lastChange(world, events));
+    run.takeNotices();
+    return changed;
+  }
+
+  #show(place: Place): void {
+    const { status, time } = this.#uses;
+    time.seek({ to: { moment: place.moment } }, { atOnce: true });
+    this.#place = place;
+    // A screen reader should hear the sentence, and not the moment.
+    if (place.slide) {
+      status.clear();
+    }
+  }
+}
