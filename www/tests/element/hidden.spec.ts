@@ -60,8 +60,7 @@ test("a slide may be hidden and shown by a style alone", async ({ page }) => {
   await call(cluster, (element) => element.pause());
   await afterTimers(page, 1000);
   await page.locator("#hide").check();
-  // Like the reader's own “Play”, this is no call of the element.
-  await call(cluster, ({ controller }) => controller.play());
+  await call(cluster, (element) => void Object.assign(element, { paused: false }));
   await expectStill(page, cluster);
   await page.locator("#hide").uncheck();
   await expectRunning(cluster);

@@ -83,7 +83,7 @@ test("no built-in scenario flashes a line, or lets its reader wait", ({ lab }) =
 
 /** Returns the wall time for which each kind of message was in the spotlight, at the longest. */
 function spotlightMs(lab: Laboratory, source: Source): Record<string, number> {
-  const times = new Map<number, { kind: string; ms: number }>();
+  const times = new Map<unknown, { kind: string; ms: number }>();
   play(lab, source);
   watch(lab, () => {
     const { scene, look } = picture(lab) ?? {};
@@ -130,6 +130,19 @@ test("a caption marks the replicas that it names, in any language", ({ lab }) =>
   lab.controller.tour.on("skip");
   lab.drawFrame();
   expect(marked()).toEqual([2, 3]);
+});
+
+test("after a seek, a paused stage is drawn with the new caption's marks", ({ lab }) => {
+  let marks: unknown;
+  lab.controller.observe({
+    drawFrame: () => {
+      marks = picture(lab)?.look.marks?.about;
+    },
+  });
+  lab.open({ seed: 1, story: [{ say: "R1." }, { say: "R2.", at_us: 500_000 }] }, 100_000);
+  lab.goTo(600_000);
+  lab.drawFrame();
+  expect(marks).toEqual([{ replica: 2 }]);
 });
 
 test("a caption is divided only if it does not fit, and then no more than it must be", ({

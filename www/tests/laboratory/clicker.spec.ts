@@ -193,12 +193,40 @@ test("“Play”, “Skip” and a script's request end a press, and the run goe
   }
 });
 
-test("presses reach the halt at a harm", ({ lab }) => {
+test("presses reach the halt at a harm, also again after a step back", ({ lab }) => {
   begin(lab, "ignores-older-log", 0);
   for (let left = 40; left > 0 && !lab.controller.state.harm; left -= 1) {
     press(lab);
   }
-  expect(lab.controller.state.harm).toBeTruthy();
+  const { harm } = lab.controller.state;
+  expect(harm).toBeTruthy();
+  pressBack(lab);
+  expect(lab.controller.state.harm).toBeUndefined();
+  press(lab);
+  expect([lab.controller.state.harm, lab.controller.halted]).toEqual([harm, true]);
+});
+
+test("presses reach the halt of a figure that a bug keeps from electing a leader", ({ lab }) => {
+  const { controller } = lab;
+  controller.tour.room = { line: "reserved", ends: true };
+  begin(lab, "pre-vote-resets-timer", 0);
+  lab.open({ ...lab.simulation.scenario(), story: "" });
+  for (let left = 20; left > 0 && !controller.halted; left -= 1) {
+    press(lab);
+  }
+  expect(controller.state.harm).toBeTruthy();
+});
+
+test("“Step back” stays at the start, even if several captions belong there", ({ lab }) => {
+  const { controller } = lab;
+  controller.pace.speed = FIRST_SPEED;
+  lab.open({ seed: 1, story: [{ say: "One." }, { say: "Two." }, { say: "Three." }] });
+  const after = (move: (lab: Laboratory) => unknown) => {
+    move(lab);
+    return controller.state.line?.fact && controller.state.line.text;
+  };
+  const moves = [press, press, pressBack, pressBack, pressBack, pressBack, press, press, press];
+  expect(moves.map(after).join()).toBe("One.,Two.,One.,,,,One.,Two.,Three.");
 });
 
 test("a press after the halt at a stale read closes its message, and wakes the narrator", ({

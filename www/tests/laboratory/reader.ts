@@ -26,6 +26,7 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
   const readings: Reading[] = [];
   let fact = shown();
   let current: Reading | undefined;
+  const paused = controller.state.line?.text;
   controller.play();
   for (let frame = 0; frame < frames; frame += 1) {
     const beforeUs = controller.frame?.nowUs;
@@ -45,7 +46,10 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
         expect(states.at(-1) ?? "", trail).not.toMatch(/no_majority|keeps_majority/);
       }
       if (!countedIn(fact) || countedIn(fact) !== countedIn(before)) {
-        expectTimeToRead(current, controller.speed, trail);
+        // A caption that was on screen during the pause has been read.
+        if (current?.fact.kind !== "caption" || current.text !== paused) {
+          expectTimeToRead(current, controller.speed, trail);
+        }
         current = fact && { fact, text: factText(fact), ms: 0, moves: false };
         readings.push(...(current ? [current] : []));
       }

@@ -220,7 +220,7 @@ test("a link that has not been played suggests captions for its leaders, also on
   expect(captions.filter(({ key }) => key.includes("leader_elected"))).toHaveLength(2);
 });
 
-test("an action ends a seek that is in progress", ({ lab }) => {
+test("an action does not leave a seek in progress", ({ lab }) => {
   const { controller } = lab;
   lab.slowDown();
   controller.time.seek({ to: { time_us: 60_000_000 } });

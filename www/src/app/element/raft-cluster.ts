@@ -202,13 +202,10 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set playing(playing: boolean) {
-    this.#early.playing = playing;
-    this.#call(({ controller }) => {
-      controller.playing = playing;
-      if (playing) {
-        controller.noteCall();
-      }
-    });
+    this.#setPlaying(playing);
+    if (playing) {
+      this.#call(({ controller }) => controller.noteCall());
+    }
   }
 
   get paused(): boolean {
@@ -216,7 +213,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set paused(paused: boolean) {
-    this.playing = !isOn(paused);
+    // A framework sets this property on every slide, so it is no call that lets a hidden cluster run.
+    this.#setPlaying(!isOn(paused));
     this.#call(({ given }) => given.note({ paused: this.paused }));
   }
 
@@ -474,6 +472,13 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   get #settings() {
     return this.#view?.controller ?? this.#early;
+  }
+
+  #setPlaying(playing: boolean): void {
+    this.#early.playing = playing;
+    this.#call(({ controller }) => {
+      controller.playing = playing;
+    });
   }
 
   /** Makes a call at once if the view is there, and otherwise when it arrives. */

@@ -355,11 +355,11 @@ export class Controller extends Store {
       return;
     }
     // A file that was saved in the middle of a run opens paused at that moment, unless a script awaits an answer.
-    const mayPlay = this.time.isAtStart || this.session.awaited;
-    if (!mayPlay || this.pace.mode.kind !== "held") {
-      this.playing = this.playing && mayPlay;
+    if (this.pace.willPlay && (this.time.isAtStart || this.session.awaited)) {
+      return;
     }
-    if (!this.playing && this.time.isAtStart) {
+    this.pause();
+    if (this.time.isAtStart) {
       this.#status.show(
         this.pace.isStill ? words.paused_for_stillness : words.paused_at_start,
         "start",

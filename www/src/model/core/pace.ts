@@ -123,7 +123,7 @@ export class Pace {
   /** Changes the mode, or the one that returns after a dialog. Does nothing if time stands still for another reason. */
   continueAs(next: Mode): void {
     const mode = this.#mode;
-    if (plays(unheld(mode))) {
+    if (this.willPlay) {
       this.enter(mode.kind === "held" ? { ...mode, before: next } : next);
     }
   }
@@ -145,6 +145,11 @@ export class Pace {
 
   set playing(playing: boolean) {
     this.enter({ kind: playing ? "playing" : "paused" });
+  }
+
+  /** True if the run plays, or will play when a dialog closes. */
+  get willPlay(): boolean {
+    return plays(unheld(this.#mode));
   }
 
   /** True if the run has stopped by itself, and not at the user's press. */
@@ -185,6 +190,13 @@ export class Pace {
 
   pause(): void {
     this.playing = false;
+  }
+
+  /** Takes note that the seek which has just paused the run was a step. A host's listener may have played it again. */
+  stepped(): void {
+    if (this.#mode.kind === "paused") {
+      this.enter({ kind: "stepped" });
+    }
   }
 
   // --- flows ---

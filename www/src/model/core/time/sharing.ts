@@ -93,7 +93,11 @@ export class Sharing {
       pace.speed = typeof ppm === "number" ? Math.max(SPEED_MIN, ppm / 1e6) : FIRST_SPEED;
     }
     const { isHeavy } = time;
-    pace.playing = (shared.view && !written.paused ? !view.paused : pace.playing) && !isHeavy;
+    const plays = (shared.view && !written.paused ? !view.paused : pace.willPlay) && !isHeavy;
+    // An open dialog keeps its hold.
+    if (!plays || !pace.willPlay) {
+      pace.playing = plays;
+    }
     if (isHeavy) {
       status.show(words.long_run);
     }

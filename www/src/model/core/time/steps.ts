@@ -113,7 +113,7 @@ export class Steps {
         }
       };
       time.seek({ to: { events: Math.max(events - 1, 0) } });
-      pace.enter({ kind: "stepped" });
+      pace.stepped();
       if (events === 0) {
         status.show(words.at_the_start);
       } else {

@@ -29,6 +29,7 @@ import {
   electionTimeoutUs,
   type Goal,
   lacksLeader,
+  willHalt,
 } from "./plot.js";
 import { RequestReporter } from "./request.js";
 import { type Slide, withTold } from "./told.js";
@@ -97,7 +98,8 @@ export class LiveTour implements Flow {
   }
 
   get isIdle(): boolean {
-    return this.isDormant || this.pacer.isIdle;
+    const { isIdle, isRead, isSlow } = this.pacer;
+    return this.isDormant || isIdle || (this.#captions !== undefined && isRead && !isSlow);
   }
 
   get hurriesToUs(): number {
@@ -119,7 +121,9 @@ export class LiveTour implements Flow {
 
   /** The virtual time within which a sentence comes, if any comes without a further action. */
   get silenceUsMax(): number {
-    const isOwed = this.#faults?.owesOutcome || this.#faults?.isRepairing;
+    const view = this.#uses.live.frame?.view;
+    const isOwed =
+      this.#faults?.owesOutcome || this.#faults?.isRepairing || (view && willHalt(view));
     const timeouts = SILENT_TIMEOUTS + (isOwed ? ELECTION_TIMEOUTS : 0);
     return timeouts * this.#electionTimeoutUs + this.#attemptUs;
   }

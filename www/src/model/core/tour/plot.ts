@@ -60,14 +60,18 @@ export function captionedEndUs(steps: readonly StoryStep[], run: RunningWorld, v
 
 /** True if a run has no action left, and has been quiet for so long that no answer or leader is to be expected. */
 export function hasSettled(run: RunningWorld, view: View, quiet: Quiet): boolean {
-  // The run will halt when it is found to be stuck, with a message that names the bug.
-  if (run.nextActionUs < Infinity || (hasBug(view) && lacksLeader(view))) {
+  if (run.nextActionUs < Infinity || willHalt(view)) {
     return false;
   }
   const isAsked = view.clients.some(({ current, away }) => current && !away);
   const attemptUs = isAsked ? run.scenario.clients.request_timeout_us : 0;
   const timeouts = lacksLeader(view) ? ELECTION_TIMEOUTS : 1;
   return quiet.hasLasted(attemptUs + timeouts * electionTimeoutUs(run, view));
+}
+
+/** True if a bug may prevent an election. The run then halts when it is found to be stuck, and its message names the bug. */
+export function willHalt(view: View): boolean {
+  return hasBug(view) && lacksLeader(view);
 }
 
 /** Returns the longest election timeout, by the current settings. */

@@ -2,6 +2,7 @@
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { When } from "../events.js";
 import type { Uses } from "../modules.js";
+import type { State } from "../state.js";
 import { lastChange } from "../time/last-change.js";
 import type { RunningWorld } from "../world/running-world.js";
 import type { LiveTour } from "./live.js";
@@ -14,7 +15,7 @@ interface Place {
   readonly slide?: Slide | undefined;
 }
 
-type Needs = Uses<"store" | "status" | "time">;
+type Needs = Uses<"store" | "status" | "pace" | "time">;
 
 export class Review {
   readonly #uses: Needs;
@@ -22,6 +23,8 @@ export class Review {
   /** The moment of the first step back. The tour that was there goes on when the reader returns to it. */
   readonly #origin: When;
   readonly #tour: LiveTour | undefined;
+  /** The message about the halt at the origin, which a seek closes. */
+  readonly #halt: Pick<State, "failure" | "harm">;
   readonly #restoreTopics: () => void;
   /** The places to which “Step forward” returns, the nearest last. */
   readonly #ahead: Place[] = [];
@@ -32,6 +35,7 @@ export class Review {
     this.#run = run;
     this.#origin = run.now;
     this.#tour = tour;
+    this.#halt = { failure: uses.store.state.failure, harm: uses.store.state.harm };
     this.#restoreTopics = topics.save();
     this.#place = { moment: run.now, slide: tour?.waits ? tour.slide : undefined };
   }
@@ -52,29 +56,38 @@ export class Review {
     const { store, status } = this.#uses;
     const run = this.#run;
     const { slide, moment } = this.#place;
+    if (!slide && moment.events === 0 && moment.at_us === 0) {
+      this.#show(this.#place);
+      status.show(words.at_the_start);
+      return;
+    }
     const events = slide?.fromEvents ?? moment.events;
     const previous = slideBefore(store.state.told ?? [], slide, moment);
     const toldEvents = previous?.untilEvents ?? -1;
     const changed = events > toldEvents ? this.#lastChange(events) : 0;
-    if (!previous && !slide && events === 0) {
-      this.#show({ moment: { events: 0, at_us: 0 } });
-      status.show(words.at_the_start);
-      return;
-    }
     if (slide || this.#ahead.length > 0) {
       this.#ahead.push(slide ? { moment: slide.moment, slide } : this.#place);
     }
     if (previous && changed <= toldEvents) {
       this.#show({ moment: previous.moment, slide: previous });
     } else {
-      this.#uses.time.seek({ to: { events: changed } }, { atOnce: true });
+      const to = changed > 0 ? { events: changed } : { moment: { events: 0, at_us: 0 } };
+      this.#uses.time.seek({ to }, { atOnce: true });
       this.#place = { moment: run.now };
     }
   }
 
-  /** Takes back a step back. If none is left, returns to the origin, and returns false. */
+  /** Takes back a step back, or returns to a halt. Otherwise returns to the origin for a new step, and returns false. */
   forward(): boolean {
+    const { store, pace } = this.#uses;
     const next = this.#ahead.pop();
+    if (!next && this.#halt.harm) {
+      this.#show({ moment: this.#origin });
+      pace.enter({ kind: "halted" });
+      store.set(this.#halt);
+      store.rewordFailure();
+      return true;
+    }
     this.#show(next ?? { moment: this.#origin, slide: this.slide });
     return next !== undefined;
   }

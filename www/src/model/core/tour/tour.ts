@@ -168,7 +168,7 @@ export class Tour {
     const { live, pace } = this.#uses;
     this.#review = undefined;
     const result = move();
-    pace.enter({ kind: "stepped" });
+    pace.stepped();
     if (review.isShownIn(live.run)) {
       this.#review = review;
       this.on("act");
@@ -281,10 +281,14 @@ export class Tour {
   }
 
   #publish(): void {
-    const { store } = this.#uses;
+    const { store, live } = this.#uses;
     const line = lineOf(store.state, this.room, this.#live, this.#replay?.replay, this.slide?.fact);
     if (line?.text !== store.state.line?.text || line?.kind !== store.state.line?.kind) {
       store.set({ line });
+      // The stage marks what the line names, and a paused one has been drawn already.
+      if (!store.state.playing) {
+        live.loop?.redraw();
+      }
     }
   }
 
