@@ -125,7 +125,31 @@ test("a new leader is not said to lack copies that it has yet to send", ({ lab }
   begin(lab);
   after(lab, CRASH, "campaign");
   lab.controller.requests.getHere(3);
-  expect(kinds(read(lab, "answer"))).toMatch(/elected entry replies commit answer$/);
+  expect(kinds(read(lab, "answer"))).toMatch(/elected queued dequeued replies commit answer$/);
+});
+
+test("an entry that waits for the next batch is said to wait, and then to be sent", ({ lab }) => {
+  for (const us of [550_000, 570_000, 590_000, 620_000]) {
+    begin(lab, "batching", us);
+    put(lab);
+    const readings = read(lab, "answer").filter(({ fact }) => "index" in fact);
+    expect(kinds(readings), `${us}`).toMatch(/^queued dequeued replies commit$/);
+  }
+});
+
+test("a replica that restarts and times out at once is not still a candidate", ({ lab }) => {
+  const actions = [
+    { at_us: 400_000, do: { crash: { replica: 3 } } },
+    ...[CRASH, { restart: { replica: 3 } }, { time_out: { replica: 3 } }].map((action) => ({
+      at_us: 520_000,
+      do: action,
+    })),
+  ];
+  begin(lab, JSON.stringify({ replicas: 5, seed: 1, actions }));
+  expect(read(lab, "campaign").slice(-2)).toMatchObject([
+    { fact: { kind: "fault", availability: { kind: "new_election" } } },
+    { fact: { kind: "campaign", candidate: 3 } },
+  ]);
 });
 
 test("the account ends although no replica runs", ({ lab }) => {

@@ -163,6 +163,7 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       same(entry?.command?.operation, fact.operation) &&
       commits === at(leader).commit_index >= index &&
       (!commits || holders(leader, index).length >= majority) &&
+      (kind !== "queued" || holders(leader, index).length === 1) &&
       (kind !== "inherited" || entry?.term !== at(leader).term) &&
       ("first" in fact ? fact.first === first && first < index : !commits || first === index) &&
       (!("tallies" in fact) ||
@@ -199,6 +200,9 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       const { availability } = fact;
       if (availability.kind === "electing") {
         return isTrue({ ...availability, kind: "asks_again" }, world);
+      }
+      if (availability.kind === "new_election") {
+        return replicas.some(({ role }) => role === "candidate");
       }
       const holds =
         "leader" in availability

@@ -48,6 +48,8 @@ export type RequestStep =
   | { kind: "still_travels"; replica: number }
   /** A leader has committed the entry that an earlier leader appended. */
   | { kind: "inherited"; leader: number; index: number }
+  /** A leader sends the entry that was `queued` behind earlier ones. */
+  | { kind: "dequeued"; leader: number; index: number }
   | { kind: "entry_again" | "repeat"; leader: number; index: number; first: number };
 
 export type RequestFact = RequestStep & { readonly operation: Operation };
@@ -80,6 +82,8 @@ export type Availability =
   | { kind: "unheard" | "stalemate"; leader: number }
   | { kind: "reaches" | "loses"; leader: number; replicas: number[] }
   | ({ kind: "electing" } & Campaign)
+  /** An election has begun at the moment of the fault, and gets its own sentence. */
+  | { kind: "new_election" }
   | { kind: "needs_election" | "no_majority" | "futile" };
 
 export type FaultFact =

@@ -70,6 +70,7 @@ const IS_REASON: Record<Availability["kind"], boolean> = {
   reaches: false,
   loses: false,
   electing: false,
+  new_election: false,
   needs_election: false,
 };
 
@@ -190,11 +191,15 @@ export class FaultReporter implements Reporter {
 }
 
 function availabilityOf(change: Change, returned: number[]): Availability {
+  const { before, view } = change;
   const contender = contenderIn(change);
   if (contender) {
-    return { kind: "electing", candidate: contender.id, term: contender.term };
+    const { id: candidate, term } = contender;
+    const was = before.replicas[candidate - 1];
+    return was?.role === "candidate" && was.term === term
+      ? { kind: "electing", candidate, term }
+      : { kind: "new_election" };
   }
-  const { before, view } = change;
   const { leader } = view;
   if (leader === undefined) {
     return { kind: canElect(view) ? "needs_election" : "no_majority" };

@@ -3,13 +3,14 @@ import type {
   ClientView,
   CommandView,
   EntryView,
+  FollowerView,
   ReplicaView,
   Simulation,
   View,
 } from "../../../../pkg/raftarium.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import { isViable, leadersIn, type MessageInFlight } from "./facts.js";
+import { areLinked, isViable, leadersIn, type MessageInFlight } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
 const ENTRIES_BACK = 64;
@@ -31,7 +32,7 @@ interface Round {
 export type Hop =
   | { readonly kind: "request"; readonly replica: number; readonly leads: boolean }
   | { readonly kind: "redirect"; readonly replica: number; readonly leader: number | undefined }
-  | ({ readonly kind: "entry" | "replies" | "commit" | "lacks_copies" } & Copies)
+  | ({ readonly kind: "queued" | "entry" | "replies" | "commit" | "lacks_copies" } & Copies)
   | ({ readonly kind: "round" | "confirmations" | "lacks_confirmations" } & Round)
   | { readonly kind: "forward" | "read_index"; readonly replica: number; readonly leader: number }
   | { readonly kind: "may_read"; readonly leader: number; readonly by: "majority" | "lease" }
@@ -177,33 +178,33 @@ export class HopFinder {
       (it) => awaited.includes(it.from) && (acceptanceIn(it)?.match_index ?? 0) >= index,
     );
     const followedMessages = [...sent, ...replies];
-    // No message leaves a replica before the entry is on its disk.
-    const isWriting = view.replicas.some(
-      ({ status, term, log, writing }) =>
-        status === "running" && term === leader.term && writing && log.last_index >= index,
-    );
-    if (followedMessages.every(({ held }) => held) && !isWriting) {
-      // A new leader sends the entry only after the followers have accepted its earlier ones.
-      const earlier = ofTerm.filter(
-        (it) =>
-          !it.held &&
-          (it.from === leader.id
-            ? it.entries.length > 0
-            : followers.some(
-                ({ id, match_index }) =>
-                  id === it.from && match_index < (acceptanceIn(it)?.match_index ?? 0),
-              )),
-      );
-      if (earlier.length > 0 && isViable(view, leader.id)) {
-        return { hop: { kind: "entry", ...copies }, followedMessages: earlier };
-      }
-      return isMajority(copies.tallies)
-        ? NOWHERE
-        : { hop: { kind: "lacks_copies", ...copies }, followedMessages: [] };
+    const mayProceed = isViable(view, leader.id) && !isMajority(copies.tallies);
+    const earlier = mayProceed
+      ? ofTerm.filter((it) => !it.held && advancesLog(it, leader.id, followers))
+      : [];
+    // A probe leaves the next index unchanged, so the follower's log is asked too.
+    const isUnsent = followers
+      .filter(({ id }) => areLinked(view, leader.id, id))
+      .every((it) => it.next_index <= index && world.entry(it.id, index)?.term !== leader.term);
+    if (mayProceed && isUnsent && followedMessages.length === 0) {
+      return { hop: { kind: "queued", ...copies }, followedMessages: earlier };
     }
     const hasReplies =
       replies.some((it) => it.view.lost_us === undefined) || awaited.length < followers.length;
-    return { hop: { kind: hasReplies ? "replies" : "entry", ...copies }, followedMessages };
+    const hop = { kind: hasReplies ? "replies" : "entry", ...copies } as const;
+    // No message leaves a replica while it writes this entry, or an earlier one, to its disk.
+    const isWriting = view.replicas.some(
+      ({ status, term, writing }) => status === "running" && term === leader.term && writing,
+    );
+    if (isWriting || followedMessages.some(({ held }) => !held)) {
+      return { hop, followedMessages };
+    }
+    if (earlier.length > 0) {
+      return { hop, followedMessages: earlier };
+    }
+    return isMajority(copies.tallies)
+      ? NOWHERE
+      : { hop: { kind: "lacks_copies", ...copies }, followedMessages: [] };
   }
 
   /** Locates a read by read index or lease, which makes no entry. */
@@ -288,6 +289,21 @@ export class HopFinder {
 /** Counts the voters among a leader and some of its followers. */
 function talliesAt(leader: ReplicaView, followers: readonly number[]): Tally[] {
   return talliesOf(leader.membership, [leader.id, ...followers]);
+}
+
+/** True for a message that takes a follower's log further, or makes the leader search for a match. */
+function advancesLog(
+  message: MessageInFlight,
+  leader: number,
+  followers: readonly FollowerView[],
+): boolean {
+  const { from, to, kind, entries } = message;
+  if (from === leader) {
+    return entries.length > 0;
+  }
+  const known = followers.find(({ id }) => id === from)?.match_index ?? Infinity;
+  const accepted = acceptanceIn(message)?.match_index ?? 0;
+  return to === leader && (kind === "append_rejected" || accepted > known);
 }
 
 function acceptanceIn({ body }: MessageInFlight) {

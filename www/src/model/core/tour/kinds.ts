@@ -72,6 +72,8 @@ export const KINDS: Table = {
   redirect: { motion: "messages", course: "unusual", marks: both },
   retry: { motion: "messages", course: "unusual", marks: (it) => replicas(it.silent, it.replica) },
   still_travels: { motion: "messages", course: "unusual", marks: replica },
+  queued: { motion: "messages", course: "unusual", marks: entry },
+  dequeued: { motion: "messages", course: "unusual", marks: entry },
   entry_again: { motion: "messages", course: "unusual", marks: twoEntries },
   repeat: { motion: "rests", course: "unusual", marks: twoEntries },
   inherited: { motion: "rests", course: "unusual", marks: entry },

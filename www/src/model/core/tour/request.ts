@@ -14,7 +14,7 @@ import {
   type RequestStep,
 } from "./facts.js";
 import { hasConsequences } from "./faults.js";
-import { clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
+import { type Copies, clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
 import { KINDS } from "./kinds.js";
 
 /** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
@@ -44,6 +44,8 @@ export class RequestReporter implements Reporter {
   readonly #stuck = new Set<number>();
   /** The latest message of this attempt that the network has lost. */
   #lost: MessageInFlight | undefined;
+  /** The request's latest entry that has had to wait for a batch. */
+  #queued: Copies | undefined;
   #isRoutine: boolean;
   /** True while a request from before the first election has not found the leader. */
   #isEarly = false;
@@ -223,10 +225,17 @@ export class RequestReporter implements Reporter {
         ? { ...hop, kind: "lacks_copies" }
         : { ...hop, kind: "lacks_confirmations" };
     }
-    if (hop.kind === "entry") {
+    if (hop.kind === "entry" || hop.kind === "queued") {
       const { leader, index } = hop;
       const first = this.#first ?? entriesOf(world, leader, this.#request)[0]?.index ?? index;
-      return first < index ? { kind: "entry_again", leader, index, first } : hop;
+      if (first < index) {
+        return { kind: "entry_again", leader, index, first };
+      }
+      if (hop.kind === "queued") {
+        this.#queued = hop;
+      } else if (this.#queued?.leader === leader && this.#queued.index === index) {
+        return { kind: "dequeued", leader, index };
+      }
     }
     return hop;
   }

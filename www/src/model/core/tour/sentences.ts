@@ -281,8 +281,10 @@ function requestText(hop: RequestFact): string {
       return leader ? say(words.lost, { leader, replica }) : say(words.lost_yours, { replica });
     case "keeps_asking":
       return words.keeps_asking;
+    case "queued":
+    case "dequeued":
     case "inherited":
-      return say(words.inherited, { leader, index: hop.index });
+      return say(words[hop.kind], { leader, index: hop.index });
     case "entry_again":
     case "repeat":
       return say(words[hop.kind], { leader, index: hop.index, first: hop.first });
