@@ -14,15 +14,16 @@ const steps = (from: number, to: number, step: number) =>
 const WIDTHS = [...steps(304, 1000, 29), ...steps(1060, 2560, 150)];
 const HEIGHTS = [...steps(200, 800, 7), ...steps(850, 1400, 50)];
 
-for (const [name, hasStoreList] of [
-  ["ring", false],
-  ["ring", true],
-  ["rows", false],
+for (const [name, lines] of [
+  ["ring", 0],
+  ["ring", 5],
+  ["ring", 14],
+  ["rows", 0],
 ] as const) {
-  test(`${name}${hasStoreList ? " and keys" : ""}: no larger stage has lower cells`, () => {
+  test(`${name}${lines > 0 ? ` and ${lines} lines of keys` : ""}: no larger stage has lower cells`, () => {
     const faults = [3, 5, 7, 9].flatMap((count) => {
       const grid = WIDTHS.map((width) =>
-        HEIGHTS.map((height) => cellIn({ width, height }, count, ARRANGEMENTS[name], hasStoreList)),
+        HEIGHTS.map((height) => cellIn({ width, height }, count, ARRANGEMENTS[name], lines)),
       );
       return grid.flatMap((column, x) =>
         column.flatMap((cell, y) =>
@@ -39,13 +40,14 @@ for (const [name, hasStoreList] of [
 }
 
 /** Returns a cell's height in CSS pixels, and the list's place. The element never makes a stage too low for its parts. */
-function cellIn(size: Size, count: number, parts: StageParts, hasStoreList: boolean) {
+function cellIn(size: Size, count: number, parts: StageParts, listLines: number) {
   if (size.height < heightFor(size.width, count, parts)) {
     return undefined;
   }
   const zoom = zoomFor(size, count, parts);
   const units = { width: size.width / zoom, height: size.height / zoom };
-  const { logs, storeList } = planStage(units, count, 1, parts, { hasStoreList });
+  const needs = { hasStoreList: listLines > 0, listLines };
+  const { logs, storeList } = planStage(units, count, 1, parts, needs);
   const list = !storeList ? "none" : storeList.x > (logs?.area.x ?? 0) ? "beside" : "below";
   return { height: zoom * (logs?.cellHeight ?? 0), list };
 }

@@ -4,7 +4,9 @@ import type { Operation, Scenario, Simulation } from "../../pkg/raftarium.js";
 import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { originOf, writesOf } from "../../src/model/describe/key-writes.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { boxAround, type Rect, type Size } from "../../src/picture/paint/layout.js";
+import { type Needs, needsOf } from "../../src/picture/paint/layouts/needs.js";
 import { zoomFor } from "../../src/picture/paint/stage.js";
 import { EVERY_CASE, seeds } from "../wide.js";
 import { isIn, isText, middleOf } from "./ink.js";
@@ -19,7 +21,9 @@ import {
   inBothLanguages,
   inEverySize,
   STAGES,
+  THEME,
 } from "./pictures.js";
+import { DEJAVU } from "./ruler.js";
 import { stateOf } from "./state.js";
 
 /** The laboratory's stage at 1366×768, the same with the side panel, a column of 700 px, and a phone whose form has two rows. */
@@ -89,6 +93,24 @@ test("the rows say which replicas are behind, lack a key, or are down", () => {
   const picture = drawn(world);
   expect(listedRows(picture)).toContainEqual(["name", "Alice", "4 of 5"]);
   expect(picture.texts.map(({ mark }) => mark.text)).toContain("✕ R5 is down");
+});
+
+test("a third key leaves the cells their height, and the list only grows", () => {
+  const world = ask(started({ replicas: 5 }), put("x", "1"), put("y", "2"));
+  const before = drawn(world).layout.logs;
+  const picture = drawn(ask(world, put("z", "3")));
+  expect(picture.layout.logs?.cellHeight).toBe(before?.cellHeight);
+  expect(listedRows(picture)).toHaveLength(3);
+
+  const needsNow = (earlier?: Needs) =>
+    needsOf(pictureOf(world)[0], new SketchBrush(DEJAVU, THEME), earlier);
+  cutOff(world, followersOf(world).slice(0, 1));
+  ask(world, put("x", "4"), put("y", "5"), put("z", "6"));
+  expect(listedRows(drawn(world))).toHaveLength(6);
+  const grown = needsNow();
+  world.apply({ heal_all: {} });
+  runFor(world, 2_000_000);
+  expect([needsNow().listLines, needsNow(grown).listLines]).toEqual([5, 6]);
 });
 
 test("a replica that a bug made apply something else is not called behind", () => {

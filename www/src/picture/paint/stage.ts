@@ -164,7 +164,7 @@ export class Stage {
     const cast = {
       count: scene.replicas.length,
       clients: scene.clients.length,
-      needs: needsOf(scene, new CanvasBrush(this.#ctx, this.#theme)),
+      needs: needsOf(scene, new CanvasBrush(this.#ctx, this.#theme), this.#cast.needs),
     };
     if (JSON.stringify(cast) !== JSON.stringify(this.#cast)) {
       this.#cast = cast;

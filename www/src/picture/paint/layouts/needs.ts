@@ -5,6 +5,8 @@ import { islandsOf } from "../world/partitions.js";
 import { boxWidthFor } from "../world/store-box.js";
 
 const DISC_KEYS_MAX = 2;
+/** The `spare` lines are for the old value of a key that is being written, and for a note. */
+const LIST_LINES = { least: 5, spare: 2, most: 14 };
 
 export interface Needs {
   readonly regions?: Regions | undefined;
@@ -16,6 +18,8 @@ export interface Needs {
   readonly hasLoneClient?: boolean;
   /** See `Layout.storeList`. */
   readonly hasStoreList?: boolean;
+  /** The lines for which the list gets room. The default is as many as it can have. */
+  readonly listLines?: number;
   /** The width that a store's box needs for its longest value. A layout with less gets the list too. */
   readonly storeWidth?: number;
   /** True if a harm's evidence is drawn beside two replicas. */
@@ -24,7 +28,8 @@ export interface Needs {
   readonly aliasLength?: number;
 }
 
-export function needsOf(scene: Scene, brush: Brush): Needs {
+/** The list never shrinks from its size `before`, so that the logs do not move with each write. */
+export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
   const { regions, majorities, readTimes, leases, harm, stores } = scene;
   const hasStoreList = (stores?.keys ?? 0) > DISC_KEYS_MAX;
   const pairs = (hasStoreList ? [] : (stores?.rows ?? [])).flatMap(({ key, versions }) =>
@@ -40,10 +45,17 @@ export function needsOf(scene: Scene, brush: Brush): Needs {
     ),
     hasLoneClient: scene.clients.slice(1).every(({ isHidden }) => isHidden),
     hasStoreList,
+    listLines: hasStoreList ? Math.max(linesOf(stores), before?.listLines ?? 0) : LIST_LINES.least,
     storeWidth: boxWidthFor(brush, pairs),
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
   };
+}
+
+function linesOf(stores: Scene["stores"]): number {
+  const { keys = 0, differing = 0, down = [] } = stores ?? {};
+  const further = differing + Math.min(1, down.length);
+  return Math.min(LIST_LINES.most, keys + Math.max(LIST_LINES.spare, further));
 }
 
 /**

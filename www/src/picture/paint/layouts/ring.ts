@@ -48,7 +48,7 @@ export function planRing(
   count: number,
   clients: number,
   parts: StageParts,
-  { hasStoreList, hasLoneClient = false }: Needs = {},
+  { hasStoreList, listLines, hasLoneClient = false }: Needs = {},
 ): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
@@ -65,7 +65,11 @@ export function planRing(
   const arrange = (stores: boolean, hasList = false): Layout => {
     const wanted = { ...parts, stores };
     const { ring, table, field } = split(size, count, wanted, hasList);
-    const tables = table && (hasList ? planLogsAndList : planTables)(table, count, wanted);
+    const tables =
+      table &&
+      (hasList
+        ? planLogsAndList(table, count, wanted, listLines)
+        : planTables(table, count, wanted));
     // A small ring has no room inside for the stamp of a harm.
     const banner =
       ring.w < STAMP_INSIDE_FROM || ring.h < LOW.height ? tables?.logs?.footer : undefined;

@@ -5,6 +5,8 @@ import { FULL_HEIGHT, planTables, tablesHeight } from "./tables.js";
 
 /** These heights hold the heading and three, five, ten and fourteen lines. */
 const LIST_HEIGHT = { least: 78, fair: 112, good: 232, most: 312 };
+const LIST_HEADING = 30;
+const LIST_LINE = 20;
 const GAP = 6;
 /** Beside the list, the logs keep their names and their last few entries. */
 const BESIDE_LOGS = { from: 310, logsMin: 132, share: 0.6 };
@@ -16,6 +18,7 @@ export function planLogsAndList(
   area: Rect,
   count: number,
   parts: StageParts,
+  lines = Infinity,
 ): Pick<Layout, "logs" | "storeList"> | undefined {
   const wanted = { ...parts, stores: false };
   const spare = area.h - GAP - tablesHeight(count, wanted, "least");
@@ -27,7 +30,8 @@ export function planLogsAndList(
   }
   // Any height beyond the full one goes to the list, and then stays free.
   const usual = Math.min(Math.round(area.h), FULL_HEIGHT);
-  const above = parts.logs ? usual - GAP - listHeight(usual, count, wanted) : 0;
+  const share = Math.min(listHeight(usual, count, wanted), LIST_HEADING + lines * LIST_LINE);
+  const above = parts.logs ? usual - GAP - share : 0;
   const h = Math.floor(Math.min(LIST_HEIGHT.most, area.h - GAP - above));
   const y = Math.round(area.y + (area.h - above - GAP - h) / 2);
   return {
@@ -36,7 +40,7 @@ export function planLogsAndList(
   };
 }
 
-/** Returns the list's share of a height that it divides with the logs. */
+/** Returns the list's greatest share of a height that it divides with the logs. */
 function listHeight(height: number, count: number, wanted: StageParts): number {
   const spareAfter = (rows: "least" | "good" | "roomy") =>
     height - GAP - tablesHeight(count, wanted, rows);
