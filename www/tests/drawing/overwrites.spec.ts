@@ -1,9 +1,12 @@
 /** An overwritten entry says so for three seconds of the reader's time, at any speed and in every layout. */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../src/base/text/say.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { Overwrites } from "../../src/model/describe/overwrites.js";
 import type { Overwrite } from "../../src/picture/scene/scene.js";
 import { call, expect, goTo, openPage } from "../cluster.js";
+import { isIn, middleOf } from "../geometry/ink.js";
+import { illegible } from "../geometry/legibility.js";
 import { after, sceneIn } from "../geometry/partitions.js";
 import { ARRANGEMENTS, expectNoFaults, inEverySize } from "../geometry/pictures.js";
 import { type Laboratory, test } from "../laboratory/model.js";
@@ -85,7 +88,7 @@ test("a flaw's truncation that drops nothing names no entry", ({ lab }) => {
   expect(overwrites.see(lab.controller)).toEqual([]);
 });
 
-test("every layout names an overwritten entry, on its cell if it has one", () => {
+test("every layout names an overwritten entry, and the tag covers no term or command", () => {
   const world = after(5);
   const regions = {
     groups: [
@@ -98,15 +101,28 @@ test("every layout names an overwritten entry, on its cell if it has one", () =>
   };
   const scene = { ...sceneIn(world), regions, overwrites: [{ replica: 2, first: 3, last: 3 }] };
   world.free();
-  const pictures = (["ring", "rows", "disk", "regions", "logs alone"] as const).flatMap((name) =>
-    inEverySize(name, ARRANGEMENTS[name], scene),
-  );
-  expectNoFaults(pictures, ({ grid, texts }) => {
+  const pictures = (["ring", "rows", "disk", "regions", "logs alone"] as const).flatMap((name) => [
+    ...inEverySize(name, ARRANGEMENTS[name], scene),
+    ...inEverySize(`${name} in a lesson`, { ...ARRANGEMENTS[name], style: LESSON_STYLE }, scene),
+  ]);
+  expectNoFaults(pictures, ({ grid, texts, inks, sketch }) => {
     const cell = grid?.cell(2, 3);
-    const wanted = cell ? words.replaced : say(words.entry_replaced, { index: 3 });
-    const tag = texts.find(({ mark }) => mark.text === wanted)?.mark;
-    const isOnCell = !cell || (tag && tag.x > cell.x && tag.x < cell.x + cell.w);
-    return tag && isOnCell ? [] : [`“${wanted}” is missing or misplaced`];
+    const wanted = [say(words.entry_replaced, { index: 3 }), cell && words.replaced];
+    const tag = texts.find(({ mark }) => wanted.includes(mark.text));
+    if (!tag) {
+      return ["the tag is missing"];
+    }
+    const { x, y } = middleOf(tag.box);
+    const isAligned =
+      !cell || (x > cell.x && x < cell.x + cell.w) || (y > cell.y && y < cell.y + cell.h);
+    const inCells = texts.filter(
+      (text) => text !== tag && grid?.rows.some(({ strip }) => isIn(middleOf(text.box), strip)),
+    );
+    const ground = inks.slice(inks.indexOf(tag) - 1, inks.indexOf(tag));
+    return [
+      ...(isAligned ? [] : ["the tag is neither in its entry's row nor in its column"]),
+      ...illegible({ sketch, inks: [...inCells, ...ground] }, /./),
+    ];
   });
 });
 

@@ -6,62 +6,95 @@ import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import type { Overwrite } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
-import { boxAround, clamp, orderOf, type Rect } from "../layout.js";
-import { drawTag, measureTag } from "../marks/tags.js";
+import { boxAround, clamp, gapBetween, HEADER, orderOf, type Rect } from "../layout.js";
+import { drawTag, measureTag, type Tag } from "../marks/tags.js";
+import { boxOf } from "./grid.js";
+import { roomForTags } from "./row-shortfall.js";
 
 /** The size of the letters, as shares of a cell's height and width. */
 const SIZE = { ofHeight: 0.42, ofWidth: 0.25, most: 17 };
-/** A tag reaches at least this far into its cell. */
+/** A tag above or below its cell reaches this far into it. */
 const OVERLAP = 2;
+/** The room before a tag that follows the cells. */
+const GAP = 5;
 
 export function drawOverwrites(brush: Brush, drawing: Drawing): void {
-  const { harm, overwrites = [] } = drawing.scene;
+  const { scene, grid } = drawing;
+  const { harm, overwrites = [] } = scene;
+  const { danger } = brush.theme;
   // A harm frames the cell and names the loss itself.
   const evidence = harm ? evidenceOf(harm) : [];
-  for (const overwrite of overwrites) {
-    const { replica, first } = overwrite;
-    if (!evidence.some((fact) => fact.replica === replica && fact.index === first)) {
-      drawOverwrite(brush, drawing, overwrite);
+  const tags: Tag[] = [];
+  for (const { replica, first, last } of overwrites) {
+    if (evidence.some((fact) => fact.replica === replica && fact.index === first)) {
+      continue;
     }
+    const end = scene.replicas[replica - 1]?.log?.last ?? 0;
+    const cells = grid?.cells(replica, first, clamp(first, end, last));
+    if (cells) {
+      const { x, y, w, h } = cells;
+      brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
+    }
+    const word = end >= first ? "replaced" : "deleted";
+    const tag = placeTag(brush, drawing, { replica, first, word, cells });
+    // Several rows may share the place among the indices.
+    if (tag && tags.every((other) => gapBetween(tag, other) >= 0)) {
+      tags.push(tag);
+    }
+  }
+  for (const tag of tags) {
+    drawTag(brush, tag, danger);
   }
 }
 
-function drawOverwrite(
-  brush: Brush,
-  { scene, layout, grid }: Drawing,
-  { replica, first, last }: Overwrite,
-): void {
-  const { danger } = brush.theme;
-  const end = scene.replicas[replica - 1]?.log?.last ?? 0;
-  const word = end >= first ? "replaced" : "deleted";
-  const cells = grid?.cells(replica, first, clamp(first, end, last));
+interface Framed extends Pick<Overwrite, "replica" | "first"> {
+  readonly word: "replaced" | "deleted";
+  readonly cells: Rect | undefined;
+}
+
+/** Finds a place that covers no entry: between the rows, or after the row's last cell, or else among the indices. */
+function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefined {
+  const { scene, layout, grid } = drawing;
+  const { replica, first, word, cells } = framed;
+  const { logs } = layout;
+  const row = grid?.rowOf(replica);
   // An entry without a cell is named at its log, or else at its replica.
   const seat = layout.replicas[replica - 1];
-  const anchor: Rect | undefined =
-    cells ?? grid?.rowOf(replica)?.strip ?? (seat && boxAround(seat));
+  const anchor = cells ?? row?.strip ?? (seat && boxAround(seat));
   if (!anchor) {
-    return;
+    return undefined;
   }
   const { x, y, w, h } = anchor;
   const size = clamp(TEXT_MIN, Math.min(SIZE.ofHeight * h, SIZE.ofWidth * w), SIZE.most);
-  const tag = cells
-    ? measureTag(brush, words[word], Math.round(size))
-    : measureTag(brush, say(words[`entry_${word}`], { index: first }), TEXT_MIN);
-  const { r, halfWidth } = tag;
-  const gap = layout.logs ? layout.logs.rowHeight - h : Number.POSITIVE_INFINITY;
-  // A tag on another cell would seem to name that one, so between close rows it moves onto its own.
-  const outside = h < 3 * r ? r - h / 2 : clamp(0, gap, 2 * r - OVERLAP);
-  // In rows, the tags below a split point away from its sentence.
-  const above = orderOf(layout).slice(0, orderOf(layout).indexOf(replica));
-  const isBelow =
-    layout.kind === "rows" &&
-    scene.cuts.some(({ from, to }) => to === replica && above.includes(from));
-  if (cells) {
-    brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
+  const numbered = measureTag(brush, say(words[`entry_${word}`], { index: first }), TEXT_MIN);
+  const forms = cells
+    ? [Math.round(size), TEXT_MIN].map((letters) => measureTag(brush, words[word], letters))
+    : [numbered];
+  const centred = (tag: Tag, middle: number) => ({
+    ...tag,
+    x: clamp(tag.halfWidth, x + w / 2, layout.width - tag.halfWidth),
+    y: Math.max(tag.r, middle),
+  });
+
+  const gap = logs ? logs.rowHeight - h : Infinity;
+  const between = forms.find(({ r }) => 2 * r - OVERLAP <= gap);
+  if (between) {
+    // In rows, the tags below a split point away from its sentence.
+    const above = orderOf(layout).slice(0, orderOf(layout).indexOf(replica));
+    const isBelow =
+      layout.kind === "rows" &&
+      scene.cuts.some(({ from, to }) => to === replica && above.includes(from));
+    const reach = between.r - OVERLAP;
+    return centred(between, isBelow ? y + h + reach : y - reach);
   }
-  const middle = {
-    x: clamp(halfWidth, x + w / 2, layout.width - halfWidth),
-    y: isBelow ? y + h + outside - r : Math.max(0, y - outside) + r,
-  };
-  drawTag(brush, { ...tag, ...middle }, danger);
+  if (!logs || !row) {
+    return undefined;
+  }
+  const filled = boxOf(row, 1, Math.max(first, scene.replicas[row.head - 1]?.log?.last ?? 0));
+  const left = (filled ? filled.x + filled.w : row.strip.x) + GAP;
+  const room = row.strip.x + row.strip.w - roomForTags(brush, logs, drawing) - left;
+  const after = forms.find(({ halfWidth }) => 2 * halfWidth <= room);
+  return after
+    ? { ...after, x: left + after.halfWidth, y: y + h / 2 }
+    : centred(numbered, logs.area.y + HEADER / 2 - 1);
 }
