@@ -70,6 +70,24 @@ test("in a text column the stage is most of the element, and a phone has one men
   }
 });
 
+test("from 600 px on, a figure's sentence is larger, and the stage yields the room", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await host(page, '<raft-cluster level="steps" paused></raft-cluster>');
+  const heights: number[] = [];
+  for (const [width, size] of [
+    [599, "13px"],
+    [600, "15px"],
+    [1000, "15px"],
+  ] as const) {
+    await cluster.evaluate(({ style }, px) => style.setProperty("width", `${px}px`), width);
+    await expect(cluster.locator("raft-now")).toHaveCSS("font-size", size);
+    await nextFrames(page, 3);
+    heights.push((await boxOf(cluster)).height);
+  }
+  expect(heights[1]).toBeCloseTo(heights[0] ?? 0, 0);
+});
+
 test("the sentence names the awaited entry, and each step names its event", async ({
   sharedPage: page,
 }) => {

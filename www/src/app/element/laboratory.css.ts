@@ -49,7 +49,7 @@ export const laboratoryLayout = css`
     display: contents;
   }
   .laboratory raft-stage {
-    flex: 1 1 calc(var(--_good-height, 26rem) - var(--_form-growth, 0px));
+    flex: 1 1 calc(var(--_good-height, 26rem) - var(--_form-growth, 0px) - var(--_line-growth, 0px));
   }
   raft-instrument,
   raft-spacetime {
@@ -58,7 +58,7 @@ export const laboratoryLayout = css`
   }
   /* The view “Both” divides the height evenly. */
   .laboratory raft-stage:has(+ raft-spacetime) {
-    flex-basis: calc(26rem - var(--_form-growth, 0px));
+    flex-basis: calc(26rem - var(--_form-growth, 0px) - var(--_line-growth, 0px));
   }
   raft-instrument {
     overflow: auto;
@@ -236,6 +236,21 @@ export const laboratoryLayout = css`
       visibility: hidden;
     }
   }
+  /* The sentence is as large as the text around a figure. The stage yields the room for two such lines. */
+  @container (width >= 37.5rem) {
+    .line {
+      font-size: 0.9375rem;
+    }
+    .line .banner {
+      font-size: 0.8125rem;
+    }
+    @container ${COLUMN} {
+      .steps:not(.site) {
+        --_line-growth: 0.75rem;
+        --_line-row: 2.25rem;
+      }
+    }
+  }
   @container ${WINDOW} {
     .laboratory {
       --_gap: 0.5rem;
@@ -269,10 +284,6 @@ export const laboratoryLayout = css`
       padding-inline: 1.5cqi;
       border-radius: 8px;
       font-weight: 650;
-    }
-    .status,
-    raft-now {
-      font-size: 0.875rem;
     }
     .full raft-now:not([waits]) {
       background: var(--_panel);

@@ -21,7 +21,7 @@ import { DEFAULT_STYLE } from "../style.js";
 export const FULL_HEIGHT = DEFAULT_STYLE.fullSize.height - MARGIN;
 const CELL_MAX = 41;
 /** The height of the line with a row's name and role. It takes only room that the cells cannot use. */
-const CAPTION = 20;
+const CAPTION = 18;
 const TITLE = 20;
 /** The room between two rows of cells. The larger one holds the marks of an inspected replica. */
 const ROW_GAP = { small: 4, captioned: 7, large: 8, from: 32 };
