@@ -235,8 +235,13 @@ function sentencesOf(
       if (granted) {
         return isTrial ? words.would_vote : words.vote_granted;
       }
-      if (behind || isTrial) {
-        return behind ? words.log_is_behind : words.would_not_vote;
+      if (behind) {
+        // A log that is not shorter has lost by its last term (§5.4.1).
+        const isAsLong = sender && receiver && receiver.log.last_index >= sender.log.last_index;
+        return isAsLong ? words.last_term_is_older : words.log_is_behind;
+      }
+      if (isTrial) {
+        return words.would_not_vote;
       }
       if (receiver && receiver.term < term) {
         return say(words.stale, { term });

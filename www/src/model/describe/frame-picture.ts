@@ -55,6 +55,7 @@ export function framePicture(
     comparesStores: !filter && (!parts || (parts.ring && parts.stores)),
     // The words would answer the questions of a lesson or an exercise.
     namesShortfalls: !filter,
+    marksLogs: !filter && !isFast,
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
     ...filter,

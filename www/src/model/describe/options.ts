@@ -17,6 +17,8 @@ export interface SceneOptions extends SceneFilter {
   readonly comparesStores?: boolean;
   /** True to say which replicas lack a majority because of cut links. */
   readonly namesShortfalls?: boolean;
+  /** True to mark the entries that were skipped as repeats, and the leader's next index during a repair. */
+  readonly marksLogs?: boolean;
   /** The wall time, which limits how often the stores change in a fast or busy run. */
   readonly nowMs?: number;
   /** The replica that the reader inspects. */

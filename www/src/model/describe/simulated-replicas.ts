@@ -11,6 +11,7 @@ import type { Disk, Log, Replica, Slot, Store } from "../../picture/scene/scene.
 import type { Frame } from "../core/session.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 import { SLOW_US } from "../core/world/latencies.js";
+import { isInRepair, skippedIn } from "./log-marks.js";
 import { configurationBefore } from "./majorities.js";
 import { type SceneOptions, termShown } from "./options.js";
 import { shortfallsOf } from "./shortfalls.js";
@@ -111,7 +112,7 @@ function logOf(
   view: View,
   replica: ReplicaView,
   details: DetailCache,
-  { hidesProgress, parts, watched, isFast }: SceneOptions,
+  { hidesProgress, parts, watched, isFast, marksLogs }: SceneOptions,
 ): Log {
   const { id, status, log, snapshot_index: snapshot } = replica;
   const [last, lastTerm] = [log.last_index, log.terms.at(-1)];
@@ -121,9 +122,11 @@ function logOf(
   const copy = () =>
     entryReader(view, details)(id, 1, COPIED_MAX, true).filter((slot) => typeof slot === "object");
   const isDisk = parts?.layout === "disk";
+  const { leader } = view;
+  const showsProgress = watched === leader || (marksLogs && isInRepair(view, replica, details));
   const progress =
-    watched !== undefined && watched === view.leader && !hidesProgress
-      ? details.followers(view, watched).find((follower) => follower.id === id)
+    leader !== undefined && showsProgress && !hidesProgress
+      ? details.followers(view, leader).find((follower) => follower.id === id)
       : undefined;
   return {
     last,
@@ -136,6 +139,7 @@ function logOf(
     snapshot,
     copies: hidesProgress || isFast ? undefined : copiesOf(view, replica, details),
     progress: progress && { match: progress.match_index, next: progress.next_index },
+    skipped: marksLogs && isShort ? skippedIn(view, replica, details) : undefined,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Makes the picture of a frame during a tour, with the signs that the lessons use. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
-import type { View } from "../../../pkg/raftarium.js";
+import type { MessageKind, View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
@@ -13,6 +13,7 @@ import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
 /** The opacity of the messages that do not belong to the sentence. */
 const FAINT = 0.25;
+const REFUSALS: readonly MessageKind[] = ["vote_denied", "pre_vote_denied", "append_rejected"];
 
 /** Lights single messages instead of links, since a heartbeat may share their link. */
 class MessageSpotlight extends Spotlight {
@@ -61,7 +62,7 @@ export function tourPicture(
     const stressed = (message: Message): Message => {
       const followed = followedMessages.find(({ id }) => id === message.id);
       return followed
-        ? { ...message, label: labelOf(followed, fact, frame.view) ?? message.label }
+        ? { ...message, ...wordsOf(followed, frame.view) }
         : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
     };
     return {
@@ -79,14 +80,27 @@ export function tourPicture(
   };
 }
 
-/** Returns a label for a message whose usual one does not say what it means for the request. */
-function labelOf(message: MessageInFlight, fact: Fact | undefined, view: View) {
-  if (fact?.kind === "round" || fact?.kind === "confirmations") {
-    return [message.from === fact.leader ? speech.do_i_lead : speech.you_lead];
+/** Returns the words for a followed message whose usual label does not say what it means. */
+function wordsOf(message: MessageInFlight, view: View): Partial<Message> {
+  const { kind, from, to } = message;
+  if (kind === "heartbeat" && hasWaitingRead(view, from)) {
+    return { label: [speech.do_i_lead] };
   }
-  return fact?.kind === "redirect"
-    ? fullWords(message, view, { logs: true, terms: true, cells: [] }).lines
-    : undefined;
+  if (kind === "append_accepted" && hasWaitingRead(view, to)) {
+    return { label: [speech.you_lead] };
+  }
+  const said = fullWords(message, view, { logs: true, terms: true, cells: [] });
+  if (kind === "client_redirect") {
+    return { label: said.lines };
+  }
+  // A heartbeat that will be rejected asks the question that the rejection answers.
+  const explains = REFUSALS.includes(kind) || (kind === "heartbeat" && said.asks !== undefined);
+  return explains ? { speech: said } : {};
+}
+
+/** True if a read waits at a leader, or at a follower that has asked this leader. */
+function hasWaitingRead({ replicas }: View, id: number): boolean {
+  return replicas.some((it) => it.waiting_reads > 0 && (it.id === id || it.leader === id));
 }
 
 function withTally(replica: Replica, fact: Fact | undefined): Replica {

@@ -141,8 +141,10 @@ export interface Log {
   readonly snapshot?: number | undefined;
   /** For a leader, the copies that it knows of the next entry that it can commit. */
   readonly copies?: { readonly index: number; readonly tallies: readonly Tally[] } | undefined;
-  /** The leader's record of this follower, while the reader inspects the leader. */
+  /** The leader's record of this follower, during a repair or while the reader inspects the leader. */
   readonly progress?: { readonly match: number; readonly next: number } | undefined;
+  /** The indices of the entries that the store has skipped, because they repeat a request. */
+  readonly skipped?: readonly number[] | undefined;
 }
 
 export interface Entry {
@@ -227,7 +229,7 @@ export interface Message extends Link {
   readonly term?: number | undefined;
   /** The lines of its label, such as “x=7” or “No”. A heartbeat has no lines, and is a quiet dot. */
   readonly label?: readonly string[] | undefined;
-  /** The label as full sentences, which are shown if a lesson's step is about the message. */
+  /** The label as full sentences, which are shown if a text is about the message, and there is room. */
   readonly speech?: Speech | undefined;
   /** The commands that the message carries, by which a lesson's text may name it. */
   readonly carries?: string | undefined;

@@ -31,12 +31,13 @@ const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
 export interface Cell extends Entry {
   /** An entry is struck out if it can never be committed. */
   readonly state: "committed" | "struck" | keyof typeof DASHES;
+  readonly isSkipped?: boolean | undefined;
 }
 
 export function cellOf(
   { term, command, isConfiguration, learners }: Entry,
   index: number,
-  { commit, last, durable = last }: Log,
+  { commit, last, durable = last, skipped }: Log,
 ): Cell {
   const pending = index > durable ? "unwritten" : "uncommitted";
   return {
@@ -44,6 +45,7 @@ export function cellOf(
     command,
     isConfiguration,
     learners,
+    isSkipped: skipped?.includes(index),
     state: commit === undefined ? "unknown" : index <= commit ? "committed" : pending,
   };
 }
@@ -101,6 +103,14 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
     brush.squeezed(caption, x + w / 2, y + row / 2 + 1, termInk, w - 2);
     writeCommand(brush, { x, y: y + row - 1, w, h: h - row }, cell, ink);
   }
+  if (cell.isSkipped) {
+    drawSkipMark(brush, box, ink);
+  }
+}
+
+/** Strikes out the command of an entry that the store has skipped. */
+export function drawSkipMark(brush: Brush, { x, y, w, h }: Rect, ink: string): void {
+  brush.line(x + 6, y + h - 5, x + w - 6, y + h / 2 - 1, "round").stroke(ink, 2);
 }
 
 /** True if a cell with a command is large enough to say “term 1”. */

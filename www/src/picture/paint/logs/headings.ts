@@ -5,7 +5,7 @@ import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { HAN } from "../../canvas/lines.js";
 import { HEADER, type LogsPlan, type Rect } from "../layout.js";
-import { drawFold } from "./cells.js";
+import { drawFold, drawSkipMark } from "./cells.js";
 import type { Column } from "./columns.js";
 import type { LogGrid } from "./grid.js";
 
@@ -18,6 +18,22 @@ const LEGEND_GAP = 16;
 /** Returns the size of the letters around a table. */
 export function captionSize({ w }: Rect): number {
   return w >= LARGE_FROM ? 14 : 12;
+}
+
+/** Explains the line through an entry. It replaces the legend if the rows have no room for a note. */
+export function drawSkipLegend(brush: Brush, box: Rect): void {
+  const { muted, plain } = brush.theme;
+  const swatch = {
+    x: box.x,
+    y: box.y + box.h / 2 - SWATCH / 2 - 2,
+    w: 2.5 * SWATCH,
+    h: SWATCH + 4,
+  };
+  brush.box(swatch.x, swatch.y, swatch.w, swatch.h, 3).fill(plain.fill);
+  drawSkipMark(brush, swatch, plain.ink);
+  brush.font("left", 400, captionSize(box));
+  const text = brush.firstFitting([words.skipped_repeat], box.w - swatch.w - 6) ?? words.skipped;
+  brush.text(text, box.x + swatch.w + 6, box.y + box.h / 2, muted);
 }
 
 export function drawTitle(brush: Brush, box: Rect, explainsTerms: boolean): void {

@@ -1,9 +1,9 @@
 /**
  * The row of one replica in the table of logs: its label, its entries, and the marks on them.
  *
- * Marks appear only for the inspected replica. A triangle is below its last applied entry, and a
+ * Marks appear for the inspected replica. A triangle is below its last applied entry, and a
  * bracket is over the entries that its snapshot covers. If it is the leader, each follower's row
- * has a dot at the match index and an arrow at the next index.
+ * has a dot at the match index and an arrow at the next index. So has a row that is being repaired.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";

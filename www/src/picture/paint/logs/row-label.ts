@@ -13,6 +13,8 @@ import type { RowMark } from "./row-shortfall.js";
 
 const SIGN_RADIUS = 5;
 const GAP = 7;
+/** A skipped entry keeps its note until this many entries follow it. */
+const NOTED_ENTRIES = 3;
 
 type Role = Pick<Replica, "status" | "role" | "term" | "standing">;
 type RowLabel = ReturnType<typeof rowLabel>;
@@ -21,7 +23,7 @@ type RowLabel = ReturnType<typeof rowLabel>;
 export function rowLabel(replica: Replica) {
   const { name, alias, status, role, term, standing, log } = replica;
   /** The index of the entry that the note is about. */
-  const noted = log?.copies?.tallies[0] ? log.copies.index : 0;
+  const noted = log?.copies?.tallies[0] ? log.copies.index : skippedAtEnd(log);
   return { name, alias, status, role, term, standing, notes: notesOf(replica), noted };
 }
 
@@ -95,7 +97,7 @@ export function drawRowLabel(
     const end = box.x + box.w - GAP / 2;
     const note = brush.font("left", 400, size).firstFitting(label.notes, end - x);
     if (note) {
-      // A count of copies stands above its entry, as far as the row allows.
+      // A note stands above its entry, as far as the row allows.
       const start = clamp(x, boxOf(row, label.noted)?.x ?? x, end - brush.width(note));
       brush.text(note, start, y, label.role === "leader" ? ink : muted);
     }
@@ -138,7 +140,16 @@ function notesOf({ status, log, isCorrupt, standing }: Replica): string[] {
   if (log?.progress) {
     return [say(words.progress, { ...log.progress })];
   }
+  if (skippedAtEnd(log) > 0) {
+    return [words.skipped_repeat, words.skipped];
+  }
   return log?.snapshot ? [say(words.snapshot_up_to, { index: log.snapshot })] : [];
+}
+
+/** Returns the index of the last skipped entry while it is among the newest, and otherwise 0. */
+export function skippedAtEnd(log: Replica["log"]): number {
+  const index = log?.skipped?.at(-1) ?? 0;
+  return !log?.progress && index > (log?.last ?? 0) - NOTED_ENTRIES ? index : 0;
 }
 
 /**

@@ -15,9 +15,10 @@ import { FOLLOWING } from "../look.js";
 import { spellsTerm } from "./cells.js";
 import { planColumns } from "./columns.js";
 import { LogGrid } from "./grid.js";
-import { drawIndices, drawLogLegend, drawTitle } from "./headings.js";
+import { drawIndices, drawLogLegend, drawSkipLegend, drawTitle } from "./headings.js";
 import { drawLogMap, placeMap } from "./map.js";
 import { drawOwnRow, ownRow } from "./own-row.js";
+import { skippedAtEnd } from "./row-label.js";
 import { drawEndTag, drawRowOutline, roomForTags, rowMark } from "./row-shortfall.js";
 import { RowSharing, type SharedRow } from "./rows.js";
 import { drawSharedRow, drawSharingHint, sharedRow } from "./shared-row.js";
@@ -101,6 +102,12 @@ export class LogTable {
       show("footer", footer, [summary, panes, last, heads.commit], () =>
         drawLogMap(brush, map, summary, grid, heads.commit),
       );
+    } else if (
+      footer &&
+      plan.label !== "above" &&
+      scene.replicas.some(({ log }) => skippedAtEnd(log) > 0)
+    ) {
+      show("footer", footer, "skipped", () => drawSkipLegend(brush, footer));
     } else if (footer) {
       show("footer", footer, [explainsCommits, explainsTerms], () =>
         drawLogLegend(brush, footer, explainsCommits, explainsTerms && !title),

@@ -45,6 +45,7 @@ export function labelMessages(
       labels: [],
       dot: isCrowd || placed.message.label?.length === 0 ? QUIET_DOT : DOT_RADIUS,
       isNeeded: false,
+      isFollowed: false,
       mayRepeat: true,
     }));
   }
@@ -75,9 +76,11 @@ export function labelMessages(
       const labels = [...sentences, ...measure(message.label)];
       labelled += Math.min(1, labels.length);
       const dot = message.label?.length === 0 && !isLit(message) ? QUIET_DOT : DOT_RADIUS;
-      const isNeeded = isLit(message) && sentences.length > 0;
+      // A lesson's step relies on its messages' sentences, and the narrator does not.
+      const isFollowed = isLit(message) && !look.spotlight?.about.length;
+      const isNeeded = isLit(message) && !isFollowed && sentences.length > 0;
       const mayRepeat = isLit(message) || !isRows || !layout.style.rows.sharesLabels;
-      return { placed, labels, dot, isNeeded, mayRepeat };
+      return { placed, labels, dot, isNeeded, isFollowed, mayRepeat };
     });
 }
 
@@ -85,14 +88,13 @@ function isRoutine({ kind }: Message): boolean {
   return kind === "heartbeat" || kind === "append_accepted";
 }
 
-/** Returns the sentences of the messages that a step is about, or of the few that are on a paused stage. */
+/** Returns the sentences of the messages that a text is about, or of the few that are on a paused stage. */
 function speechesOf({ scene, look, layout }: Picture, messages: readonly Message[]) {
   const { spotlight } = look;
   const notable = messages.filter((message) => !isRoutine(message));
   const few = !look.playing && !scene.harm && notable.length <= FEW ? notable : [];
-  const chosen = spotlight?.about.length
-    ? messages.filter((message) => spotlight.lights(message))
-    : few;
+  const lit = messages.filter((message) => spotlight?.lights(message));
+  const chosen = spotlight?.about.length || lit.length > 0 ? lit : few;
   const isPhone = layout.width < PHONE_WIDTH;
   const isRoomy = layout.kind === "rows" ? !isPhone : layout.spacing >= SPACING.roomy;
   // On a phone, the gaps between machines are too narrow for a sentence.

@@ -2,8 +2,9 @@
  * Positions each message's plate (its text label). A plate goes on the message's track if there is
  * room, and otherwise close beside it. If it would still cover something, the message is a dot.
  */
+import { PERSON } from "../../../base/wasm/person.js";
 import type { Point } from "../../canvas/hit.js";
-import type { Disc, Size } from "../layout.js";
+import { type Disc, gapBetween, type Size } from "../layout.js";
 import { ARROWHEAD, arrowheadAt, type PlacedMessage } from "./flight.js";
 import { bestPlace, type Place, type Surroundings } from "./plate-place.js";
 import { isSameLink, spotOnTrack } from "./tracks.js";
@@ -31,6 +32,11 @@ export interface PlateRequest {
    * from a curved track, and gets a label even if that covers something.
    */
   readonly isNeeded: boolean;
+  /**
+   * True if the narrator follows the message. Its sentence may be far from the track too, but covers nothing.
+   * It gets a label as soon as there is room.
+   */
+  readonly isFollowed: boolean;
   /** False if the message is a dot once its sender has an equal label on the stage. */
   readonly mayRepeat: boolean;
 }
@@ -48,7 +54,7 @@ interface Choice {
  * the label had another number of lines in the last frame.
  */
 const COSTS = { line: 70, change: 400 };
-/** The part of the way to its new position that a label moves in a frame, so that it never jumps. */
+/** The part of the way to its new position that a label moves in a frame. */
 const GLIDE = 0.3;
 
 export class PlateArranger {
@@ -71,14 +77,16 @@ export class PlateArranger {
       placed.tip ? arrowheadAt(placed.tip) : [],
     );
     const sentences = new Set<string | undefined>();
+    const plates: Plate[] = [];
     const shown = new Set<string>();
     this.#offsets = new Map();
-    return requests.map(({ placed, labels, dot, isNeeded, mayRepeat }, at) => {
+    return requests.map(({ placed, labels, dot, isNeeded, isFollowed, mayRepeat }, at) => {
       const { message, spot, track } = placed;
       const last = before?.get(message.id);
       const sentence = labels[0]?.lines.join();
       const likeness = `${message.from} ${message.label}`;
-      const isDot = (last === "dot" && !isNeeded) || (!mayRepeat && shown.has(likeness));
+      const isDot =
+        (last === "dot" && !isNeeded && !isFollowed) || (!mayRepeat && shown.has(likeness));
       // One label could fill a short link, so it leaves a point free for each further sentence there.
       const reserved = requests
         .slice(at + 1)
@@ -88,7 +96,7 @@ export class PlateArranger {
         placed,
         isDot ? [] : labels,
         { obstacles: [...obstacles, ...reserved], arrowheads, room },
-        isNeeded && !sentences.has(sentence),
+        sentences.has(sentence) ? {} : { isNeeded, isFollowed },
         typeof last === "object" ? last.lines : undefined,
       );
       if (!chosen) {
@@ -100,7 +108,10 @@ export class PlateArranger {
       const { label, place } = chosen;
       const wanted = { x: place.x - place.home.x, y: place.y - place.home.y };
       const { x, y } = typeof last === "object" ? last : wanted;
-      const offset = { x: x + (wanted.x - x) * GLIDE, y: y + (wanted.y - y) * GLIDE };
+      const glided = { x: x + (wanted.x - x) * GLIDE, y: y + (wanted.y - y) * GLIDE };
+      // A label jumps rather than glide over another one.
+      const box = { ...label, x: place.home.x + glided.x, y: place.home.y + glided.y };
+      const offset = plates.some((other) => gapBetween(box, other) < 0) ? wanted : glided;
       const plate = {
         ...placed,
         ...label,
@@ -111,6 +122,7 @@ export class PlateArranger {
       this.#offsets.set(message.id, { ...offset, lines: label.lines.length });
       // A plate beside its track is tied to its spot, which must stay visible.
       obstacles.push(plate, { ...place.spot, r: 0 });
+      plates.push(plate);
       sentences.add(sentence);
       shown.add(likeness);
       return plate;
@@ -123,14 +135,19 @@ function choose(
   placed: PlacedMessage,
   labels: readonly Label[],
   surroundings: Surroundings,
-  isNeeded: boolean,
+  { isNeeded, isFollowed }: Partial<Pick<PlateRequest, "isNeeded" | "isFollowed">>,
   linesBefore: number | undefined,
 ): Choice | undefined {
   const sentences = labels.filter(({ isSentence }) => isSentence);
+  const briefs = labels.filter(({ isSentence }) => !isSentence);
+  const { message, track } = placed;
+  // The user's card may be so near a replica that no label fits between them.
+  const isUsers = Math.min(message.from, message.to) === -PERSON;
   const attempts = [
     { forms: sentences, isFar: false },
-    { forms: isNeeded && !placed.track.corners ? sentences : [], isFar: true },
-    { forms: labels.filter(({ isSentence }) => !isSentence), isFar: false },
+    { forms: (isNeeded || isFollowed) && !track.corners ? sentences : [], isFar: true },
+    { forms: briefs, isFar: false },
+    { forms: isUsers && !isNeeded && !track.corners ? briefs : [], isFar: true },
   ];
   const costOf = ({ label: { lines }, place }: Choice) =>
     place.cost +

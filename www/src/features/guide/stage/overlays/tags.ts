@@ -19,7 +19,7 @@ import {
   LINKED_MAX,
   orderOf,
 } from "../../../../picture/paint/layout.js";
-import { STACKED_HEIGHT } from "../../../../picture/paint/logs/cells.js";
+import { drawSkipMark, STACKED_HEIGHT } from "../../../../picture/paint/logs/cells.js";
 import type { Look } from "../../../../picture/paint/look.js";
 import { badgePlaces } from "../../../../picture/paint/marks/badges.js";
 import { inGutter } from "../../../../picture/paint/world/gutter.js";
@@ -160,7 +160,7 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
     if (isSkipped) {
       // A skipped entry is committed, so its cell is filled with the colour of its term.
       const paint = termPaint(brush.theme, log?.entries?.at(index - log.last - 1)?.term ?? 0);
-      brush.line(x + 6, y + h - 5, x + w - 6, y + h / 2 - 1, "round").stroke(paint.ink, 2);
+      drawSkipMark(brush, cell, paint.ink);
       if (note) {
         brush.text(note, x + w + 8, y + h / 2, ink);
       }
