@@ -61,7 +61,7 @@ test("in a text column the stage is most of the element, and a phone has one men
   await expect(cluster.locator(".top").getByRole("button")).toHaveCount(3);
   const { height } = await boxOf(cluster);
   expect(height).toBeLessThan(620);
-  expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(0.7);
+  expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(2 / 3);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(cluster.locator(".top").getByRole("button")).toHaveCount(1);
   for (const name of ["More controls", "Put", "Step back", "Play", "Step forward"]) {

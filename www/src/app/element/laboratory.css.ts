@@ -3,7 +3,7 @@
  * event moves or resizes the stage.
  */
 import { css } from "lit";
-import { COLUMN, PHONE, WINDOW } from "../../cluster/ui/styles/widths.css.js";
+import { COLUMN, LARGE_LINE, PHONE, WINDOW } from "../../cluster/ui/styles/widths.css.js";
 
 export const laboratoryLayout = css`
   .laboratory {
@@ -237,7 +237,7 @@ export const laboratoryLayout = css`
     }
   }
   /* The sentence is as large as the text around a figure. The stage yields the room for two such lines. */
-  @container (width >= 37.5rem) {
+  @container ${LARGE_LINE} {
     .line {
       font-size: 0.9375rem;
     }

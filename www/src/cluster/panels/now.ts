@@ -14,7 +14,7 @@ import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { COLUMN, PHONE } from "../ui/styles/widths.css.js";
+import { COLUMN, LARGE_LINE, PHONE } from "../ui/styles/widths.css.js";
 import { questionsOf } from "./inspector/questions.js";
 
 export class RaftNow extends Part {
@@ -109,7 +109,7 @@ export class RaftNow extends Part {
         color: var(--_accent);
         font-weight: 600;
       }
-      @container ${COLUMN} {
+      @container ${COLUMN} and (not ${LARGE_LINE}) {
         .narration,
         .offer {
           --_lines: 1;

@@ -11,6 +11,8 @@ export const COLUMN_MAX_EM = 56;
 export const PHONE = css`(width <= ${COLUMN_MIN_EM}rem)`;
 export const COLUMN = css`(${COLUMN_MIN_EM}rem < width < ${COLUMN_MAX_EM}rem)`;
 export const WINDOW = css`(width >= ${COLUMN_MAX_EM}rem)`;
+/** From this width on, the narrator's line has larger letters, and room for two lines of them. */
+export const LARGE_LINE = css`(width >= 37.5rem)`;
 
 /**
  * The container queries for a lesson's two layouts: text beside the stage (`WIDE`), or below it
