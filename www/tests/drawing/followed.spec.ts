@@ -1,4 +1,4 @@
-/** While the narrator follows messages, their labels and the marks on the logs show why things happen. */
+/** While messages are followed, with or without captions, their labels and the marks on the logs show why things happen. */
 import speech from "../../../src/text/en/speech.json" with { type: "json" };
 import stage from "../../../src/text/en/stage.json" with { type: "json" };
 import type { Action, Scenario } from "../../pkg/raftarium.js";
@@ -27,6 +27,10 @@ const putAt = (replica: number, value: string, client = 1): Action[] => [
   { mislead: { client, replica } },
   { request: { client, operation: { put: { key: "x", value } } } },
 ];
+
+/** Returns captions that begin at these times. */
+const captionsAt = (...timesMs: number[]) =>
+  timesMs.map((ms) => ({ at_us: 1000 * ms, say: "Watch this." }));
 
 /** Plays a run from `fromMs` to `untilMs`, fails if two labels overlap, and returns all labels and texts for each stage. */
 function watch(
@@ -86,7 +90,10 @@ test("a get at R1 has its labels, and its round asks whether R1 still leads", ({
     [70, ...putAt(1, "1")],
     [150, get],
   ];
-  for (const seen of watch(lab, [145, 195], timed, { protocol: { reads: { read_index: {} } } })) {
+  for (const seen of watch(lab, [145, 195], timed, {
+    protocol: { reads: { read_index: {} } },
+    story: captionsAt(150, 170, 200),
+  })) {
     expect(seen).toEqual(
       expect.arrayContaining(["What is x?", speech.do_i_lead, speech.you_lead, "x is 1"]),
     );
@@ -101,7 +108,10 @@ test("a voter says why it refuses, and does not call a longer log behind", ({ la
     [230, { crash: { replica: 3 } }, { heal_all: {} }],
     [320, timeOut(2)],
   ];
-  for (const seen of watch(lab, [315, 345], timed, { clients: { attempts_max: 1 } })) {
+  for (const seen of watch(lab, [315, 345], timed, {
+    clients: { attempts_max: 1 },
+    story: captionsAt(320, 350),
+  })) {
     expect(seen).toContain(speech.last_term_is_older);
     expect(seen).not.toContain(speech.log_is_behind);
   }
@@ -121,7 +131,10 @@ test("a repair shows why entries are rejected, and how the next index goes back"
     [250, timeOut(3)],
     [350, { heal_all: {} }],
   ];
-  const [seen = []] = watch(lab, [345, 480], timed, { clients: { attempts_max: 1 } });
+  const [seen = []] = watch(lab, [345, 480], timed, {
+    clients: { attempts_max: 1 },
+    story: captionsAt(350, 500),
+  });
   expect(seen).toContain(say(speech.other_entry, { index: 2, term: 1 }));
   expect(seen.filter((text) => text.includes("next"))).toEqual(
     [3, 2].map((next) => say(stage.progress, { match: 0, next })),
