@@ -54,15 +54,23 @@ test("each undo takes back one click, however many actions that click made", ({ 
   }
 });
 
-test("an undo leaves a shared run's future alone, and revives no captions", ({ lab }) => {
+test("an undo revives no captions", ({ lab }) => {
   lab.open(JSON.stringify({ seed: 1, story: [{ say: "All run.", at_us: 900_000 }] }), 500_000);
   lab.apply({ crash: { replica: 3 } });
   lab.apply({ crash: { replica: 1 } });
   lab.controller.undo();
   lab.goTo(900_001);
   expect(lab.controller.state.line?.text).not.toBe("All run.");
-  lab.goTo(0);
+});
+
+test("an undo takes only the last action, also after a rewind in a reopened run", ({ lab }) => {
+  for (const replica of [1, 3, 4]) {
+    lab.goTo(replica * 100_000);
+    lab.apply({ crash: { replica } });
+  }
+  lab.goTo(200_000);
   lab.reload();
   lab.controller.undo();
-  expect(lab.simulation.recording().interventions).toHaveLength(1);
+  expect(lab.controller.state.status).toContain("R4");
+  expect(lab.simulation.recording().interventions).toHaveLength(2);
 });

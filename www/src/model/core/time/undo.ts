@@ -20,11 +20,7 @@ export function undoLastAction({
     return;
   }
   actions.withWorld((run) => {
-    const { openedActionsKept, now } = run;
-    // The actions that are still ahead in a shared run are not the reader's.
-    const done = (run.call("recording").interventions ?? []).filter(
-      ({ after_events }, at) => at >= openedActionsKept || after_events < now.events,
-    );
+    const done = run.call("recording").interventions ?? [];
     const last = lastAction(done, run.scenario.timing.tick_us);
     if (!last) {
       status.show(words.no_action);
