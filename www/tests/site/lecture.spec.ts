@@ -1,4 +1,5 @@
 /** The keys of a lecturer, and the way back to her work. */
+import type { Locator } from "@playwright/test";
 import { afterTimers, call, expect, openElected, test, view } from "../cluster.js";
 
 test("after a mouse click, Space pauses, a clicker steps, and Ctrl+Z undoes", async ({ page }) => {
@@ -43,7 +44,9 @@ test("after a mouse click, Space pauses, a clicker steps, and Ctrl+Z undoes", as
   await expect.poll(actions).toBe(made);
 });
 
-test("on a Russian layout, shortcuts follow the keys' positions", async ({ page }) => {
+test("shortcuts work on a Russian layout, and where they need Option or AltGr", async ({
+  page,
+}) => {
   const cluster = await openElected(page);
   const actions = () =>
     call(cluster, (element) => element.simulation?.recording().interventions?.length ?? 0);
@@ -59,6 +62,22 @@ test("on a Russian layout, shortcuts follow the keys' positions", async ({ page 
   await expect.poll(async () => (await view(cluster)).events).toBe(events + 1);
   await cluster.locator("raft-stage").dispatchEvent("keydown", { key: "р", code: "KeyH" });
   expect(await actions()).toBe(1);
+
+  const isTaken = (on: Locator, init: Record<string, string | boolean>) =>
+    on.evaluate((element, init) => {
+      const flags = { bubbles: true, composed: true, cancelable: true };
+      return !element.dispatchEvent(new KeyboardEvent("keydown", { ...init, ...flags }));
+    }, init);
+  for (const on of [put, cluster.locator("raft-stage"), cluster.locator(".slider[role=slider]")]) {
+    expect(await isTaken(on, { key: "[", code: "Digit5", altKey: true })).toBe(true);
+    expect(await isTaken(on, { key: "]", code: "Digit9", altKey: true, ctrlKey: true })).toBe(true);
+    // These are the browser's Back, its address bar, and Vim's Escape.
+    expect(await isTaken(on, { key: "[", code: "Digit5", altKey: true, metaKey: true })).toBe(
+      false,
+    );
+    expect(await isTaken(on, { key: "d", code: "KeyD", altKey: true })).toBe(false);
+    expect(await isTaken(on, { key: "[", code: "BracketLeft", ctrlKey: true })).toBe(false);
+  }
 });
 
 test("a clicker leads from the opening of lesson 1 to its rule, and back", async ({ page }) => {

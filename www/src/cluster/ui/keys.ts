@@ -1,8 +1,12 @@
 /** Keyboard handling that several parts share. */
 
-/** True if Ctrl, Alt or Meta is held. Such key presses are left to the browser. */
-export function hasModifier(event: KeyboardEvent): boolean {
-  return event.ctrlKey || event.metaKey || event.altKey;
+/**
+ * True if Ctrl, Alt or Meta is held. Such key presses are left to the browser. Option and AltGr do not count if they
+ * type punctuation, as `[` needs on many layouts. Windows reports AltGr as Ctrl and Alt.
+ */
+export function hasModifier({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const typesPunctuation = altKey && /^(?![a-z\d])[!-~]$/i.test(key);
+  return metaKey || ((ctrlKey || altKey) && !typesPunctuation);
 }
 
 /** The punctuation of the keys on which other alphabets have letters, without and with Shift. */
