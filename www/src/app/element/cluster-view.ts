@@ -7,6 +7,7 @@ import { acceptDrops } from "../../cluster/controls/scenario-file.js";
 import { RaftStage } from "../../cluster/stage/raft-stage.js";
 import { RaftStageA11y } from "../../cluster/stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../../cluster/ui/define.js";
+import { followFocusOut } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
 import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
@@ -89,6 +90,8 @@ export class ClusterView implements ReactiveController {
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);
     shieldComposition(host);
+    // The guide moves the focus by itself.
+    host.addEventListener("focusout", (event) => controller.tour.room && followFocusOut(event));
     host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
     host.addController(this);

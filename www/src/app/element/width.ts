@@ -1,5 +1,6 @@
 /** Tracks the element's width, because a narrower element moves controls into a menu, which CSS cannot do. */
 import type { LitElement, ReactiveController } from "lit";
+import { focusPath, restoreFocus } from "../../cluster/ui/focus.js";
 import {
   COLUMN_MAX_EM,
   COLUMN_MIN_EM,
@@ -34,7 +35,12 @@ export class Width implements ReactiveController {
     // A hidden element has no width, and keeps its arrangement.
     if (ems > 0 && kind !== this.kind) {
       this.kind = kind;
+      // Only Chromium sends `focusout` for a control that the new arrangement removes.
+      const path = focusPath(this.#host);
       this.#host.requestUpdate();
+      void this.#host.updateComplete.then(() => restoreFocus(path));
+      // The parts render after the element.
+      requestAnimationFrame(() => restoreFocus(path));
     }
   }
 }

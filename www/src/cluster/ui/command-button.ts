@@ -25,12 +25,15 @@ export function commandButton(command: Command, controller: Controller, look: Bu
   const label = command.label(state);
   const [key] = command.keys;
   const title = remarked(sentenceCase(command.help()), key === undefined ? "" : keyName(key));
+  // With `disabled`, a button whose command disables it would drop the focus.
+  const isDisabled = command.enabled?.(state) === false;
   return html`<button
-    class=${kind}
+    class="command ${kind}"
     title=${title}
     aria-label=${named ? nothing : label}
-    ?disabled=${command.enabled?.(state) === false}
-    @click=${() => command.run(controller)}
+    aria-disabled=${isDisabled ? "true" : nothing}
+    tabindex=${isDisabled ? -1 : nothing}
+    @click=${() => isDisabled || command.run(controller)}
   >
     ${icon}${named ? html`<span class="word">${label}</span>` : nothing}
   </button>`;

@@ -37,16 +37,48 @@ export function catchLostFocus(): void {
     if (event.detail > 0 || !event.isTrusted) {
       return;
     }
-    const around = event.composedPath().slice(1);
+    const path = event.composedPath();
     // The browser takes the focus from a hidden control at the end of the next frame.
     await new Promise(requestAnimationFrame);
     await new Promise(requestAnimationFrame);
-    const region = around.find(
-      (node) => node instanceof HTMLElement && node.checkVisibility({ visibilityProperty: true }),
-    );
-    if (region && document.activeElement === document.body && document.hasFocus()) {
-      focusRegion(region as HTMLElement);
-    }
+    restoreFocus(path);
   };
   document.addEventListener("click", check, { capture: true });
+}
+
+/** Keeps the focus inside the listening element, if a control has lost it by disappearing. */
+export async function followFocusOut(event: Event): Promise<void> {
+  const whole = event.composedPath();
+  const path = whole.slice(0, whole.indexOf(event.currentTarget as EventTarget));
+  // The event comes just before a control is removed. One that is still there has been left by the user.
+  await Promise.resolve();
+  if (!isShown(path[0])) {
+    // The control's own code may know a better place.
+    await new Promise(requestAnimationFrame);
+    restoreFocus(path);
+  }
+}
+
+/** Returns the focused control inside an element, and then the regions around that control. */
+export function focusPath(host: Element): Element[] {
+  const focused = host.shadowRoot?.activeElement;
+  const path = focused ? focusPath(focused) : [];
+  for (let around = focused; around; around = around.parentElement) {
+    path.push(around);
+  }
+  return path;
+}
+
+/** If the focus has fallen to the body, focuses the nearest remaining region around the path's first node. */
+export function restoreFocus(path: readonly EventTarget[]): void {
+  if (document.activeElement === document.body && document.hasFocus()) {
+    const region = path.slice(1).find(isShown);
+    if (region) {
+      focusRegion(region);
+    }
+  }
+}
+
+function isShown(node: EventTarget | undefined): node is HTMLElement {
+  return node instanceof HTMLElement && node.checkVisibility({ visibilityProperty: true });
 }

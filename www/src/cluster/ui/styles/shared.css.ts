@@ -165,11 +165,11 @@ export const shared = css`
     margin: 0;
     accent-color: var(--_accent);
   }
-  button:hover:not(:disabled) {
+  button:hover:not(:disabled, .command:where([aria-disabled])) {
     border-color: var(--_accent);
     background: var(--_tint);
   }
-  button:is(:disabled, .retry:where([aria-disabled])) {
+  button:is(:disabled, :is(.retry, .command):where([aria-disabled])) {
     color: var(--_muted);
     border-color: var(--_line);
     cursor: default;
