@@ -8,6 +8,7 @@ import { joined, say, shown } from "../../base/text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
 import { space } from "../../base/text/spacing.js";
 import { hasBug } from "../../base/wasm/rules.js";
+import { isOpening } from "../../model/core/time/narration.js";
 import { isGenerated } from "../../model/core/tour/line.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -79,7 +80,17 @@ export class RaftSituation extends Part {
         crashedText(view),
         slowTimers,
       ]);
-    return html`<p>${waiting ?? html`<b>${first}</b>${space()}${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
+    const rest = news || (showsEntries && unawareText(view)) || this.#invitation();
+    return html`<p>${waiting ?? html`<b>${first}</b>${space()}${rest}`}</p>`;
+  }
+
+  /** Ends the opening of our own site by saying what the reader can do. */
+  #invitation(): string {
+    const { fillsWindow, state } = this.controller;
+    if (!fillsWindow || !isOpening(state) || !state.frame?.view.leader) {
+      return "";
+    }
+    return matchMedia("(pointer: coarse)").matches ? words.invitation_by_touch : words.invitation;
   }
 
   #waiting({ replicas }: View) {

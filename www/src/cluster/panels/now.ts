@@ -8,6 +8,7 @@ import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
+import { isOpening } from "../../model/core/time/narration.js";
 import { holdsTime } from "../../model/core/tour/line.js";
 import { strandedNote } from "../controls/flaw.js";
 import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
@@ -216,7 +217,8 @@ export class RaftNow extends Part {
     if (asked) {
       return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
     }
-    if (this.#hasOpenedMenu || state.stageMode !== "ring") {
+    const isInvitedByHeadline = this.controller.fillsWindow && isOpening(state);
+    if (this.#hasOpenedMenu || state.stageMode !== "ring" || isInvitedByHeadline) {
       return nothing;
     }
     const byTouch = matchMedia("(pointer: coarse)").matches;

@@ -68,6 +68,11 @@ export function readersActions(state: State, events: number): readonly Intervent
   return done.slice(mayNarrateRecording(state) ? state.run?.openedActionsKept : 0);
 }
 
+/** True while the laboratory shows its first scenario, and the reader has not acted in it. */
+export function isOpening({ run, source }: State): boolean {
+  return source === FIRST_SCENARIO && run?.interventionsUntil(Infinity).length === 0;
+}
+
 /** Returns the author's captions, if they are still true at an event. The laboratory's opening uses generated sentences. */
 export function captionsAt(state: State, events: number): readonly Step[] {
   const { run, source } = state;
