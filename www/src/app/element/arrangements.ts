@@ -194,10 +194,12 @@ function messageRows(controller: Controller, plan: Plan) {
 /** Returns the line that shows the narrator's sentence, the status or a failure. */
 function lineRow(
   controller: Controller,
-  { controls, full, tabbed }: Plan,
+  { controls, full, tabbed, width }: Plan,
   headline: unknown = nothing,
 ) {
-  const { failure, givenUp, spoken } = controller.state;
+  const { failure, givenUp, spoken, sharedRun, hasUnseenStart } = controller.state;
+  // A narrow line soon needs its room again, and the menu beside it has this command too.
+  const offersStart = sharedRun && (width === "window" || hasUnseenStart);
   const search = tabbed ? controller.instruments?.search : undefined;
   // On our own site, the reader has just chosen the scenario.
   const namesSubject = controller.tour.room?.line === "reserved" && !controller.fillsWindow;
@@ -205,6 +207,7 @@ function lineRow(
     ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
     ${statusLine(controller.state, controls !== "none", namesSubject)} ${headline}
     <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
+    ${offersStart ? commandButton(COMMANDS.watchFromStart, controller, { kind: "plain watch" }) : nothing}
     <p class="unseen voice" aria-live="polite">${spoken}</p>
   </div>`;
 }

@@ -57,6 +57,8 @@ const DRAWS: readonly (keyof State)[] = [
   "panel",
   "tab",
   "instruments",
+  "sharedRun",
+  "hasUnseenStart",
 ];
 
 export class ClusterView implements ReactiveController {

@@ -53,6 +53,12 @@ export const siteLayout = css`
   .site .top .line > :is(.banner, .status:not([data-quiet])) ~ :is(raft-situation, raft-now) {
     display: none;
   }
+  .site .line > .watch {
+    flex: none;
+    color: var(--_accent);
+    font-size: var(--_aside-size);
+    font-weight: 600;
+  }
   /* A long sentence or failure grows over the picture, instead of moving it. */
   .site .top .line > raft-now[waits] {
     z-index: 1;
@@ -67,6 +73,10 @@ export const siteLayout = css`
     min-height: 100%;
     max-height: 7rem;
     font-size: max(0.75rem, 0.7em);
+  }
+  .site .line:has(> .watch) .banner {
+    position: relative;
+    align-self: start;
   }
   .site.sided > .sides[data-panel="opened"] {
     --_lower-rows: calc(var(--_button) + var(--_faults-row) + var(--_time-row) + 3.5 * var(--_gap));
@@ -162,6 +172,15 @@ export const siteLayout = css`
     }
     .site raft-stage[hidden] + * {
       flex-basis: calc(26rem + var(--_added-height, 0px));
+    }
+    .site .line > .watch {
+      max-width: 6em;
+      padding: 0;
+      white-space: normal;
+    }
+    /* A sentence or a failure needs the whole line, and the menu has this command too. */
+    .site .line > :is(.banner, .status[data-quiet] ~ raft-now[waits]) ~ .watch {
+      display: none;
     }
     /* The button “Skip” has margins enough. */
     .site .top .line > raft-now[waits] {

@@ -91,6 +91,9 @@ export class AddressBar {
     if (isLinkText(location.hash)) {
       this.#written = location.hash;
       cluster.scenario = location.hash;
+      // The controller notes the link just after this event.
+      const recall = () => queueMicrotask(() => this.#recallSharedRun());
+      cluster.addEventListener("raft-ready", recall, { once: true });
     } else if (sectionOf(location) === "learn") {
       this.#written = location.hash;
       withLessons(
@@ -118,9 +121,19 @@ export class AddressBar {
       this.#write();
       this.#put(`#${section}`, "pushState");
       void this.#restore(section);
+    } else if (section === "learn" && this.#places.hasChangedRun) {
+      this.goTo("#learn");
     } else {
       this.turnTo(section);
     }
+  }
+
+  /** Opens the view that a fragment names. The current history entry first gets the reader's last press. */
+  goTo(fragment: string): void {
+    this.#cluster.controller.time.finishSeek();
+    this.#write();
+    // The browser adds a history entry, and its `popstate` event calls `#follow`.
+    location.hash = fragment;
   }
 
   async #restore(section: Section): Promise<void> {
@@ -133,9 +146,7 @@ export class AddressBar {
   /** Shows a section, and takes the current cluster along. */
   turnTo(section: Section): void {
     if (hidesCluster(section)) {
-      this.#write();
-      // The browser adds a history entry, and its `popstate` event calls `#follow`.
-      location.hash = `#${section}`;
+      this.goTo(`#${section}`);
       return;
     }
     // While the guide is on its way, the address names its lesson, which would open when it arrives.
@@ -218,6 +229,16 @@ export class AddressBar {
     }
     const opened = isLesson || (isLinkText(hash) && this.#places.open(hash));
     this.#mode = opened ? "writing" : "faulty";
+    if (opened && !isLesson) {
+      this.#recallSharedRun();
+    }
+  }
+
+  /** An address that this page has written holds the reader's own run. Its entry knows from which link that run came. */
+  #recallSharedRun(): void {
+    if (history.state) {
+      this.#cluster.controller.set({ sharedRun: history.state.sharedRun });
+    }
   }
 
   /**
@@ -277,7 +298,8 @@ export class AddressBar {
     this.#written = fragment;
     // A reload must not take the welcome from a newcomer who has only looked.
     const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
-    history[how]({ isFirstVisit }, "", `${bareAddress()}${fragment}`);
+    const { sharedRun } = this.#cluster.controller.state;
+    history[how]({ isFirstVisit, sharedRun }, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }
 }

@@ -178,7 +178,7 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^=
       cluster?.controller.guide?.school.openPage({ kind: "lessons" });
     } else if (link.hash === "#learn" && document.body.classList.contains("first-visit")) {
       // A newcomer wants the first lesson, and not a guide to the laboratory's cluster.
-      location.hash = "#learn.lesson-1";
+      address?.goTo("#learn.lesson-1");
       return;
     }
     address?.returnTo(sectionOf({ hash: link.hash, search: "" } as Location));

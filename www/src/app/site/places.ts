@@ -4,6 +4,7 @@
  * | state | holds if | the header's link to the other section |
  * |---|---|---|
  * | laboratory | no guide, and no lesson to return to | saves `#run`, and guides through the current cluster → lesson |
+ * | changed | as above, but the reader or another seed has changed the run | saves `#run`, and opens a page of the lessons → lesson |
  * | lesson | the guide is shown | saves `#lesson`, and opens `#run` or a healthy cluster → detour |
  * | detour | no guide, `#lesson` is set, and the source is `#replacement` | saves `#run`, and opens `#lesson` → lesson |
  *
@@ -13,6 +14,8 @@
  */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
+import { narrationSeed, readersActions } from "../../model/core/time/narration.js";
+import type { SharedRun } from "../../model/core/time/shared-run.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -23,6 +26,8 @@ export class Places {
   readonly #cluster: RaftCluster;
   /** The laboratory's run, as the reader left it. */
   #run: WorldSource | undefined;
+  /** The link from which that run came. The link in `#run` also has the reader's own actions. */
+  #sharedRun: SharedRun | undefined;
   /** The fragment of the lesson whose cluster the laboratory has replaced. */
   #lesson: string | undefined;
   /** The source that replaced it. Once the reader opens another, “Learn” guides through that one. */
@@ -39,13 +44,14 @@ export class Places {
 
   /** Shows a section with the current cluster. */
   show(section: Section): void {
-    const { run, sharing, guide } = this.#cluster.controller;
+    const { run, sharing, guide, state } = this.#cluster.controller;
     if (section === "laboratory") {
       guide?.school.cancelVisit();
     }
     if (section === "learn" && !this.#hasGuide) {
       const link = sharing.address();
       this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());
+      this.#sharedRun = state.sharedRun;
       this.#lesson = undefined;
     }
     showSection(section, this.#cluster);
@@ -79,6 +85,15 @@ export class Places {
       : section === "learn" && this.#lesson !== undefined && source === this.#replacement;
   }
 
+  /** True if the reader or another seed has changed the laboratory's run, so that its captions may be false. */
+  get hasChangedRun(): boolean {
+    const { state } = this.#cluster.controller;
+    if (!state.run || this.#hasGuide || isExercise(state.source)) {
+      return false;
+    }
+    return narrationSeed(state.run) !== undefined || readersActions(state, Infinity).length > 0;
+  }
+
   /** Shows a section as the reader left it. The laboratory begins with a healthy cluster. */
   async restore(section: Section): Promise<void> {
     const cluster = this.#cluster;
@@ -96,6 +111,7 @@ export class Places {
     controller.set({ coursePage: undefined, guide: undefined });
     controller.say("");
     this.open(this.#run ?? FIRST_SCENARIO);
+    controller.set({ sharedRun: this.#sharedRun });
     if (!this.#run && !controller.platform.prefersStillness()) {
       controller.play();
       controller.say("");

@@ -175,6 +175,8 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
     const isOpening = name === school.chapters[0]?.parts[0] && name === FIRST_LESSON;
     guide.beginAt(Math.max(0, Number(step) - 1), isOpening ? { chapter: 0, part: 0 } : undefined);
     cluster.controller.set({ coursePage: undefined });
+    // The captions are true only for the scenario's own seed.
+    cluster.seed = undefined;
     cluster.scenario = name;
   }
 }

@@ -34,6 +34,7 @@ export class RaftMoreMenu extends Part {
     "speed",
     "hasHostSpeed",
     "hasUnseenStart",
+    "sharedRun",
   ] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
@@ -64,6 +65,7 @@ export class RaftMoreMenu extends Part {
 
   override render() {
     const { controller, has, alone } = this;
+    const { hasUnseenStart, sharedRun } = controller.state;
     const time = say(words.time_now, { time: seconds(controller.state.shown.frame?.nowUs ?? 0) });
     const hasTools = has.full || has.tabbed;
     const share = shareLines(controller);
@@ -72,7 +74,7 @@ export class RaftMoreMenu extends Part {
       ${alone && has.full ? this.#scenarios() : nothing}
       ${has.full && controller.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}
       ${commandLine(this.restart, controller)}
-      ${controller.state.hasUnseenStart ? commandLine(COMMANDS.watchFromStart, controller) : nothing}
+      ${hasUnseenStart || sharedRun ? commandLine(COMMANDS.watchFromStart, controller) : nothing}
       ${alone ? speedLine(controller) : nothing} ${waits}
       ${alone ? submenu(time, timeLines(controller)) : nothing}
       <hr />

@@ -30,6 +30,7 @@ export class RaftNow extends Part {
     "line",
     "isResting",
     "hasUnseenStart",
+    "sharedRun",
   ] as const;
   /** True if the element has the side panel, with the narration and “Why?”. */
   declare tabbed: boolean | undefined;
@@ -199,9 +200,10 @@ export class RaftNow extends Part {
   /** Offers to see a run from its start, if the reader has missed it, or the figure has ended. */
   #again() {
     const { controller } = this;
-    const { hasUnseenStart, isResting, line } = controller.state;
+    const { hasUnseenStart, isResting, line, sharedRun } = controller.state;
     const hasRoom = controller.tour.room?.line === "reserved" && !holdsTime(line);
-    if (!hasRoom || !(hasUnseenStart || isResting)) {
+    // A link on our own site has its button beside this line, where no sentence or status covers it.
+    if (!hasRoom || sharedRun || !(hasUnseenStart || isResting)) {
       return undefined;
     }
     const command = hasUnseenStart ? COMMANDS.watchFromStart : RESTART_FIGURE;

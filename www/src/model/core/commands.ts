@@ -13,6 +13,7 @@ import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
 import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
+import { linkToReopen } from "./time/shared-run.js";
 
 export interface Command {
   /**
@@ -262,12 +263,20 @@ export const COMMANDS = {
   restart: {
     ...named("restart"),
     run: (controller) => {
+      const { sharedRun } = controller.state;
       controller.open(controller.source, controller.seed);
+      controller.set({ sharedRun });
     },
   },
   watchFromStart: {
     ...named("watch_from_start"),
     run: (controller) => {
+      const link = linkToReopen(controller.state);
+      if (link !== undefined) {
+        // The reader keeps the speed and the view.
+        controller.sharing.written = { link, speed: true, layout: true };
+        controller.open(link);
+      }
       controller.time.seek({ to: { events: 0 } }, { atOnce: true });
       controller.set({ hasUnseenStart: false });
       controller.play();

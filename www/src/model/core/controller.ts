@@ -6,6 +6,8 @@
 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../../pkg/raftarium.js";
+import { runSummary } from "../../base/text/run-summary.js";
+import { isLink } from "../../base/wasm/load.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { Actions } from "./actions.js";
 import type { By } from "./activity.js";
@@ -350,7 +352,16 @@ export class Controller extends Store {
    * settings are applied. Any other source that opens in the middle of a run is paused.
    */
   showOpened(source: WorldSource): void {
-    this.set({ hasUnseenStart: Boolean(this.run?.openedActions.length) && !this.time.isAtStart });
+    const actions = this.run?.openedActions ?? [];
+    const isShared =
+      this.fillsWindow && actions.length > 0 && typeof source === "string" && isLink(source);
+    this.set({
+      hasUnseenStart: actions.length > 0 && !this.time.isAtStart,
+      sharedRun: isShared ? { link: source, actions } : undefined,
+    });
+    if (isShared && this.run) {
+      this.#status.show(runSummary(actions, this.run.scenario.timing.tick_us) ?? "", "summary");
+    }
     if (this.sharing.showAsLinked(source)) {
       return;
     }

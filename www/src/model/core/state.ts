@@ -12,6 +12,7 @@ import { type OldFields, withOldFields } from "./old-state.js";
 import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
+import type { SharedRun } from "./time/shared-run.js";
 import type { TimeState } from "./time/travel.js";
 import type { Line } from "./tour/line.js";
 import type { Told } from "./tour/told.js";
@@ -118,6 +119,8 @@ export interface State extends TimeState, OldFields {
   readonly isStepping?: boolean;
   /** True if the run has actions and was opened after its start, until the reader watches it from there or acts. @internal */
   readonly hasUnseenStart?: boolean;
+  /** The link with actions that our own site has opened. It outlasts “Start again”. @internal */
+  readonly sharedRun?: SharedRun | undefined;
   /** The narrator's line. @internal */
   readonly line?: Line | undefined;
   /** The text of the live region. @internal */

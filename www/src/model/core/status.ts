@@ -22,6 +22,8 @@ const KINDS = {
   nothing_follows: { priority: 1, end: "play" },
   /** The action that “Undo” has taken back. */
   undone: { priority: 1, end: "play" },
+  /** The actions of a link that has just been opened. */
+  summary: { priority: 1, end: "timeout" },
   /** A comment on a command, which must not hide its refusal. */
   remark: { priority: 0, end: "timeout" },
   /** The moment that a seek has reached. The timeline shows it too, so it is only for screen readers. */

@@ -306,7 +306,8 @@ function viewOf(state: State): SharedView {
     state;
   const compared = branches?.branches.findIndex(({ id }) => id === comparison?.b) ?? -1;
   return {
-    paused: !playing,
+    // A step ends in a pause, so a run that is left during one must not play on when it is opened again.
+    paused: !playing || Boolean(state.isStepping),
     ...(state.panel === "closed" ? {} : { tab }),
     ...(inspected ? { selection: selectionOf(inspected) } : {}),
     ...(span ? { span: { from_us: span.from_us, to_us: span.to_us } } : {}),
