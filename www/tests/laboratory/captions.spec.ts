@@ -83,7 +83,7 @@ test("no built-in scenario flashes a line, or lets its reader wait", ({ lab }) =
 
 /** Returns the wall time for which each kind of message was in the spotlight, at the longest. */
 function spotlightMs(lab: Laboratory, source: Source): Record<string, number> {
-  const times = new Map<unknown, { kind: string; ms: number }>();
+  const times = new Map<unknown, { kind: string | undefined; ms: number }>();
   play(lab, source);
   watch(lab, () => {
     const { scene, look } = picture(lab) ?? {};
