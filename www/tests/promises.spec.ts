@@ -5,6 +5,7 @@
  */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
+import type { Lesson } from "../pkg/raftarium.js";
 import { Progress } from "../src/features/guide/course/progress.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { call, expect, test, view } from "./cluster.js";
@@ -217,4 +218,22 @@ test("a tag with own captions of commit 39b64280 ends each step at its moment", 
     });
     expect(played).toEqual(steps);
   })();
+});
+
+test("a captioned tag of commit 651f42d3 plays its steps, and prints its picture and paragraph", async ({
+  sharedPage: page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const figure = await host(page, saved("../0.9.1/captions-and-picture.html"));
+  const lesson: Lesson = JSON.parse((await figure.getAttribute("scenario")) ?? "");
+  for (const { say, at_us } of lesson.steps) {
+    await expect(figure.locator("raft-guide")).toContainText(say ?? "");
+    await expect.poll(async () => (await view(figure)).now_us).toBe(at_us);
+    await figure.getByRole("button", { name: "Next" }).click();
+  }
+  expect((await view(figure)).leader).toBe(3);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.getByRole("img", { name: "The first election, at 2.000 s" })).toBeVisible();
+  await expect(figure.locator(".printout")).toBeEmpty();
+  await expect(figure.getByText("<committed> & applied").filter({ visible: true })).toHaveCount(1);
 });
