@@ -4,9 +4,9 @@ import type { Notice, Simulation, Step } from "../../../pkg/raftarium.js";
 import { replicaName } from "../../base/text/names.js";
 import { describedActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
+import { CONSEQUENCES_US, changesAfter } from "../../model/core/world/consequences.js";
 import { goOn, inCopy, playedTo } from "../../model/core/world/copies.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { CONSEQUENCES_US, changesAfter } from "./consequences.js";
 
 /** A lesson lasts at least this long after the last action. */
 const AFTERMATH_US = 1_000_000;

@@ -1,6 +1,6 @@
 /** Finds the moments at which a recorded run's actions have their consequences. */
-import type { Simulation, View } from "../../../pkg/raftarium.js";
-import { goOn } from "../../model/core/world/copies.js";
+import type { Simulation, View } from "../../../../pkg/raftarium.js";
+import { goOn } from "./copies.js";
 
 /** A change counts as an action's consequence for this long. */
 export const CONSEQUENCES_US = 5_000_000;
