@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import sharp from "sharp";
 import { snippet } from "../../src/base/text/snippets.js";
-import { call, expect, goTo, test } from "../cluster.js";
+import { call, expect, goTo, test, view } from "../cluster.js";
 import { exportAs, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";
 
@@ -99,6 +99,56 @@ test("an unplayed cluster prints what it is about, unless its author has said so
   await expect(captions).toHaveCount(2);
 });
 
+test("an unplayed figure prints its outcome from a copy, unless its moment was chosen or it has a task", async ({
+  page,
+}) => {
+  const played = await withValue(page);
+  await call(played, (element) => element.apply({ crash: { replica: 2 } }));
+  const links: string[] = [];
+  for (const us of [0, 10_000]) {
+    await goTo(played, us);
+    links.push(await call(played, ({ link }) => link ?? ""));
+  }
+  const [start, early] = links;
+  const lesson = (last: object) =>
+    `parts="guide" scenario='${JSON.stringify({ title: "Mine", recording: start, steps: [{ say: "First." }, { say: "Last.", ...last }] })}'`;
+  const task = { goal: { leaders: 2 }, until_us: 5_000_000 };
+  const cases = [
+    ['scenario="failover" level="steps" paused', /Crashed.*x = 1/],
+    [lesson({ at_us: 900_000 }), /^(?!.*Crashed).*x = 7.*First. Last.$/],
+    [`link="${start}" level="steps"`, /Crashed.*x = 7/],
+    [`link="${early}" level="steps"`, /at 0.010 s/],
+    [lesson({ at_us: 900_000, task }), /at 0.000 s/],
+    [lesson({ at_us: 3_600_000_000 }), /at 0.000 s/],
+    [`scenario='{"seed": 1}' paused`, /at 0.000 s/],
+  ] as const;
+  const tags = cases.map(([attributes]) => `<raft-cluster ${attributes}></raft-cluster>`);
+  await page.setViewportSize({ width: 1280, height: 2000 });
+  const first = await rehost(
+    page,
+    `${tags[0]}${tags[1]}<p style="height: 200vh"></p>${tags.join("")}`,
+  );
+  const guided = page.locator("raft-cluster").nth(1);
+  await expect(guided.locator("raft-guide")).toContainText("First.");
+  const events = await page.evaluateHandle(() => {
+    const events: string[] = [];
+    for (const name of ["ready", "notice", "activity", "rewind", "error"]) {
+      addEventListener(`raft-${name}`, () => events.push(name));
+    }
+    return events;
+  });
+  const patterns = [...cases.slice(0, 2), ...cases].map(([, text]) => expect.stringMatching(text));
+  expect(await printed(page)).toEqual(patterns);
+  expect(await events.jsonValue()).toEqual([]);
+  expect((await view(first)).events).toBe(0);
+
+  await call(first, (element) => element.goTo(0));
+  await call(guided, ({ controller: { guide } }) => [guide.show(1), guide.show(0)]);
+  expect((await printed(page)).slice(0, 2)).toEqual(
+    Array(2).fill(expect.stringMatching(/at 0.000 s/)),
+  );
+});
+
 test("a cluster whose memory was freed prints as the reader left it", async ({ page }) => {
   const cluster = await withValue(page);
   expect((await printed(page))[0]).not.toContain("Crashed");
@@ -114,7 +164,7 @@ test("on paper a light picture replaces the controls, unless the author has give
 }) => {
   const cluster = await host(
     page,
-    `<raft-cluster paused parts="ring logs form narration" style="height: 200px"><p>A caption.</p></raft-cluster>
+    `<raft-cluster paused scenario="{}" parts="ring logs form narration" style="height: 200px"><p>A caption.</p></raft-cluster>
     <raft-cluster paused id="own"><p><svg><text y="20">My picture.</text></svg></p></raft-cluster>`,
     "<style>body { background: black }</style>",
   );
@@ -137,9 +187,7 @@ test("on paper a light picture replaces the controls, unless the author has give
   await expect(page.locator("#own .printout")).toBeEmpty();
 });
 
-test("a captioned run prints no buttons, and no caption of another moment under its author's picture", async ({
-  page,
-}) => {
+test("a captioned run prints no buttons, and its text once", async ({ page }) => {
   const link = await call(await withValue(page), ({ link }) => link ?? "");
   const lesson = { title: "Mine", steps: [{ say: "First." }, { say: "Then.", at_us: 500_000 }] };
   const about = "All captions.";
@@ -154,7 +202,7 @@ test("a captioned run prints no buttons, and no caption of another moment under 
   await expect(captions).toHaveCount(2);
   await page.emulateMedia({ media: "print" });
   await expect(page.getByText("My picture.")).toBeVisible();
-  await expect(captions).toHaveCount(1);
+  await expect(captions).toHaveCount(0);
   await expect(page.getByText("All captions.").filter({ visible: true })).toHaveCount(2);
   await expect(page.locator("raft-guide :is(button, .dots):visible")).toHaveCount(0);
 });

@@ -4,6 +4,8 @@ import { readLesson } from "../../pkg/raftarium.js";
 import { withGuide } from "../../src/features/guide/controller.js";
 import { buttons } from "../../src/features/guide/panel/buttons.js";
 import { whereabouts } from "../../src/features/guide/panel/whereabouts.js";
+import { stepPicture } from "../../src/features/guide/stage/step-picture.js";
+import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { textIn, textsIn } from "../rendered.js";
 import { type Learner, withLearner } from "./learner.js";
 
@@ -115,8 +117,33 @@ test(
       return textIn([whereabouts(controller, state), column, buttons(controller, state, () => {})]);
     };
     expect(endOf("first-election")).toMatch(/All lessons.*Next:.*Next scenario/);
-    expect(endOf(JSON.stringify({ story: [{ say }] }))).toBe(
-      "The end of this lesson A caption. Start again Back",
-    );
+    expect(endOf(JSON.stringify({ story: [{ say }] }))).toBe("The end A caption. Start again Back");
+  }),
+);
+
+test(
+  "a figure is not called a lesson, and says “cut off”, which a lesson with a task does not",
+  withLearner((learner) => {
+    const controller = withGuide(learner.controller);
+    const actions = [{ at_us: 0, do: { isolate: { replica: 1 } } }];
+    const recording = { scenario: { actions }, seed: 1 };
+    const shortfallWith = (last: object) => {
+      const steps = [
+        { say, at_us: 1000 },
+        { say, ...last },
+      ];
+      controller.open(JSON.stringify({ title: "Mine", recording, steps }));
+      learner.watch();
+      const setting = { parts: undefined, reducedMotion: true };
+      const { run, frame } = controller;
+      const picture = run && frame && stepPicture(new Spotlight())(controller, run, frame, setting);
+      return picture?.scene.replicas[0]?.shortfall;
+    };
+    expect(shortfallWith({ task: { goal: { leaders: 2 }, until_us: 9000 } })).toBeUndefined();
+    expect(shortfallWith({})).toBe("cut_off");
+    controller.attempt({ crash: { replica: 2 } });
+    const { state, column } = learner;
+    expect(state.phase).toBe("left");
+    expect(textIn([column, buttons(controller, state, () => {})])).not.toMatch(/lesson/i);
   }),
 );

@@ -35,6 +35,7 @@ function lessonScene(world: Simulation, { show = [], about }: Lesson["steps"][nu
   const details = new DetailCache((look) => look(world));
   const lesson = {
     timers: false,
+    shortfalls: false,
     terms: show.includes("terms"),
     spotlight: new Spotlight(about),
     playsReplica: false,

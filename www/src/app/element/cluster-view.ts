@@ -16,6 +16,7 @@ import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, stageParts, tourRoom } from "./arrangements.js";
+import { Fallback } from "./fallback.js";
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
@@ -67,9 +68,10 @@ export class ClusterView implements ReactiveController {
   readonly controller: Controller;
   readonly given: GivenSource;
   readonly mistakes: Mistakes;
+  readonly figure: Figure;
   readonly #host: RaftCluster;
   readonly #downloads: Downloads;
-  readonly #figure: Figure;
+  readonly #fallback: Fallback;
   readonly #width: Width;
   #dropZone: HTMLElement | null = null;
   /** The lesson that the reader has left for the laboratory. */
@@ -85,7 +87,9 @@ export class ClusterView implements ReactiveController {
     this.given = new GivenSource(controller, this.#downloads);
     this.mistakes = new Mistakes(host);
     controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
-    this.#figure = new Figure(host, controller, (stageMode) =>
+    this.#fallback = new Fallback(host);
+    controller.observe(this.#fallback);
+    this.figure = new Figure(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
     this.#width = new Width(host);
@@ -158,7 +162,7 @@ export class ClusterView implements ReactiveController {
   render() {
     const { unavailable } = this.controller.state;
     return unavailable === undefined
-      ? html`${this.#figure.render()}${this.#cluster()}`
+      ? html`${this.figure.render()}${this.#cluster()}`
       : absent(unavailable);
   }
 
@@ -193,7 +197,10 @@ export class ClusterView implements ReactiveController {
     const { controller } = this;
     if (GUIDE.value) {
       const { guided, addGuide } = GUIDE.value;
-      return guided(addGuide(controller), layoutIn(this.#host.layout), () => this.#explore());
+      // Our own site has no paragraph to show instead.
+      const showsOnlyError = this.#fallback.isUnwanted && !controller.fillsWindow;
+      const layout = layoutIn(this.#host.layout);
+      return guided(addGuide(controller), { layout, showsOnlyError }, () => this.#explore());
     }
     this.given.waitFor(this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate()));
     const { failure } = controller.state;

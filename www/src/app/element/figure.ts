@@ -1,18 +1,25 @@
 /** Makes still pictures of what an element shows, for paper and for “Save picture”. */
 import { html, type LitElement, type ReactiveController } from "lit";
+import { readLesson } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
-import { CORE } from "../../base/wasm/load.js";
-import { COLUMN_WIDTH, stillOfRun } from "../../cluster/stage/picture.js";
+import { CORE, enterCore, plain } from "../../base/wasm/load.js";
+import { COLUMN_WIDTH, layoutOf, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
+import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
 import type { Controller } from "../../model/core/controller.js";
-import type { StageMode } from "../../model/core/state.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { StageMode, State } from "../../model/core/state.js";
+import type { Observer } from "../../model/core/store.js";
+import { actionsIn } from "../../model/core/time/action-count.js";
+import { goOn, inCopy } from "../../model/core/world/copies.js";
+import { endOfPlotUs } from "../../model/core/world/plot.js";
+import { RunningWorld } from "../../model/core/world/running-world.js";
 import { defaultTheme, type Theme } from "../../picture/canvas/palette.js";
 import { asSvgElement, type Still, themeAt } from "../../picture/canvas/still.js";
 import { clamp } from "../../picture/paint/layout.js";
-import type { StageParts } from "../../picture/paint/look.js";
+import { type StageParts, subjectParts } from "../../picture/paint/look.js";
+import type { GivenSource } from "./given-source.js";
 
 /** Children of these kinds are the author's own picture. Any others are a caption. */
 const PICTURES = "img, svg, canvas, video, object, embed, iframe, table, pre";
@@ -22,24 +29,49 @@ const WIDTH_MIN = 344;
 /** An element with less than this share of the window has something beside it. */
 const NARROW_SHARE = 0.8;
 
-export class Figure implements ReactiveController {
+export class Figure implements ReactiveController, Observer {
   readonly #host: LitElement;
   readonly #controller: Controller;
   readonly #partsIn: (stageMode: StageMode) => StageParts;
+  readonly #given: GivenSource;
   readonly #printout: Printout;
+  /** True once the reader or a script has acted, gone back, or left the first step. */
+  #isMomentChosen = false;
 
   /** `partsIn` returns the parts that the element's stage has in a view, outside the guide. */
   constructor(
     host: LitElement,
     controller: Controller,
+    given: GivenSource,
     partsIn: (stageMode: StageMode) => StageParts,
   ) {
     this.#host = host;
     this.#controller = controller;
+    this.#given = given;
     this.#partsIn = partsIn;
     this.#printout = new Printout(host, () => this.#onPaper());
     controller.sharing.picture = (subject) => this.#toSave(subject === "logs");
+    controller.observe(this);
     host.addController(this);
+  }
+
+  /** Makes the shown moment the one that prints, even if its logs are empty. */
+  keepMoment(): void {
+    this.#isMomentChosen = true;
+  }
+
+  leaving(): void {
+    this.#isMomentChosen = false;
+  }
+
+  stateChanged(before: State, after: State): void {
+    if (after.run && after.run === before.run) {
+      // The guide also moves in time by itself.
+      const hasMoved = after.guide
+        ? after.guide.at > 0 && after.guide !== before.guide
+        : (after.branches?.now.at_us ?? 0) < (before.branches?.now.at_us ?? 0);
+      this.#isMomentChosen ||= hasMoved || actionsIn(after) > actionsIn(before);
+    }
   }
 
   hostConnected(): void {
@@ -66,28 +98,20 @@ export class Figure implements ReactiveController {
 
   #onPaper(): Node | undefined {
     const [host, stage] = [this.#host, this.#stage];
-    const { session, sharing, state } = this.#controller;
     const isReplaced = host.querySelector(PICTURES) !== null;
-    host.renderRoot.querySelector(".instead")?.classList.toggle("picture", isReplaced);
+    this.#mark("picture", isReplaced);
+    this.#mark("text", this.#hasText);
+    this.#mark("outcome", false);
     if (isReplaced || !stage || stage.hidden || !CORE.value) {
       return undefined;
     }
-    const describe = stage.director?.still(stage.drawing?.look);
-    // The paper's width is not known yet. An element keeps its own only if the page has made it narrow.
-    const isNarrow = host.clientWidth > 0 && host.clientWidth < NARROW_SHARE * innerWidth;
-    const width = isNarrow ? clamp(WIDTH_MIN, host.clientWidth, COLUMN_WIDTH) : COLUMN_WIDTH;
     try {
-      return session.peek((run, isNew) => {
+      return this.#controller.session.peek((run, isNew) => {
+        const { sharing, state } = this.#controller;
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
-        const parts = (describe && stage.shown) || this.#partsIn(shown.stageMode);
-        const format = { parts, describe, width, theme: this.#paperTheme() };
-        const figure = new DocumentFragment();
-        figure.append(asSvgElement(stillOfRun(this.#controller.shown.run ?? run, shown, format)));
-        // Before a run has begun, its picture shows only empty logs.
-        if (run.now.at_us === 0 && !host.textContent?.trim()) {
-          figure.append(captionOf(run, describe !== undefined));
-        }
-        return figure;
+        const outcome = this.#isUnplayed(run, isNew) ? this.#outcomeOf(run, shown) : undefined;
+        this.#mark("outcome", outcome !== undefined);
+        return outcome ?? this.#presentOf(run, shown);
       });
     } catch (error) {
       if (!isSimulationError(error)) {
@@ -96,6 +120,87 @@ export class Figure implements ReactiveController {
       // An invalid scenario has no picture. It is reported when the element comes into view.
       return undefined;
     }
+  }
+
+  /** Tells `print.css.ts` what the paper holds. Lit would render too late. */
+  #mark(name: "picture" | "text" | "outcome", isOn: boolean): void {
+    this.#host.renderRoot.querySelector(".instead")?.classList.toggle(name, isOn);
+  }
+
+  get #hasText(): boolean {
+    return Boolean(this.#host.textContent?.trim());
+  }
+
+  /** True if the logs are still empty, at a moment that no reader, script or link has chosen. */
+  #isUnplayed(run: RunningWorld, isNew: boolean): boolean {
+    const { state, fillsWindow } = this.#controller;
+    const isLinkedOrPaused = run.now.at_us > 0 && (isNew || (!state.playing && !state.guide));
+    // The guide plays its first step by itself, and that may end with a leader's no-op.
+    const entriesMax = state.guide && run.now.at_us > 0 ? 1 : 0;
+    const { replicas } = run.enter((world) => world.view());
+    const isEmpty = replicas.every(({ log }) => log.last_index <= entriesMax);
+    return isEmpty && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
+  }
+
+  #presentOf(run: RunningWorld, state: State): Node {
+    const stage = this.#stage;
+    const describe = stage?.director?.still(stage.drawing?.look);
+    const parts = (describe && stage?.shown) || this.#partsIn(state.stageMode);
+    const format = { parts, describe, ...this.#paper() };
+    const picture = stillOfRun(this.#controller.shown.run ?? run, state, format);
+    // Before a run has begun, its picture shows only empty logs.
+    const caption = run.now.at_us === 0 ? captionOf(run, describe !== undefined) : undefined;
+    return this.#page(picture, caption);
+  }
+
+  /** Plays a copy to the end of the run's plot, unless it has none, or that could answer a task. */
+  #outcomeOf(run: RunningWorld, state: State): Node | undefined {
+    const { source } = state;
+    // A lesson that the host has named may not have arrived yet.
+    if (this.#given.isGuided || isExercise(source)) {
+      return undefined;
+    }
+    const lesson = isLesson(source) && enterCore(() => readLesson(plain(source) as string));
+    const steps = lesson ? lesson.steps : [];
+    if (steps.some(({ task }) => task)) {
+      return undefined;
+    }
+    const recording = run.enter((world) => world.recording());
+    const endUs = inCopy(recording, run.seed, (world) => endOfPlotUs(world, Boolean(lesson)));
+    if (endUs === undefined) {
+      return undefined;
+    }
+    const copy = RunningWorld.open(run.clock, recording);
+    try {
+      copy.enter((world) => goOn(world, endUs));
+      const isGuided = this.#stage?.director !== undefined;
+      const parts = isGuided
+        ? subjectParts(steps.at(-1)?.layout ?? layoutOf(state), true)
+        : this.#partsIn(state.stageMode);
+      const title = lesson ? lesson.title : undefined;
+      const caption = lesson ? steps.map(({ say }) => say).join(" ") : captionOf(run, isGuided);
+      return this.#page(stillOfRun(copy, state, { parts, title, ...this.#paper() }), caption);
+    } finally {
+      copy.free("The picture has been printed.");
+    }
+  }
+
+  /** Puts the caption below the picture, unless the tag has its own text. */
+  #page(picture: Still, caption: string | undefined): Node {
+    const page = new DocumentFragment();
+    page.append(asSvgElement(picture));
+    if (caption !== undefined && !this.#hasText) {
+      page.append(Object.assign(document.createElement("p"), { textContent: caption }));
+    }
+    return page;
+  }
+
+  /** The paper's width is not known yet. An element keeps its own only if the page has made it narrow. */
+  #paper() {
+    const { clientWidth } = this.#host;
+    const isNarrow = clientWidth > 0 && clientWidth < NARROW_SHARE * innerWidth;
+    const width = isNarrow ? clamp(WIDTH_MIN, clientWidth, COLUMN_WIDTH) : COLUMN_WIDTH;
+    return { width, theme: this.#paperTheme() };
   }
 
   /** Paper is white, so the picture is dark only if the author has asked for that. */
@@ -108,8 +213,8 @@ export class Figure implements ReactiveController {
 }
 
 /** Says what a run is about. A lesson gets only its title, because its actions could answer its questions. */
-function captionOf(run: RunningWorld, isLesson: boolean): HTMLElement {
+function captionOf(run: RunningWorld, isGuided: boolean): string {
   const { title, timing } = run.scenario;
-  const summary = isLesson ? undefined : runSummary(run.recorded, timing.tick_us);
-  return Object.assign(document.createElement("p"), { textContent: summary ?? translated(title) });
+  const summary = isGuided ? undefined : runSummary(run.recorded, timing.tick_us);
+  return summary ?? translated(title);
 }

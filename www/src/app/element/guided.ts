@@ -11,6 +11,7 @@ import { RaftGuide } from "../../features/guide/raft-guide.js";
 import { RaftGuideBar } from "../../features/guide/raft-guide-bar.js";
 import { StepLink } from "../../features/guide/stage/step-link.js";
 import { stepParts } from "../../features/guide/stage/style.js";
+import { isFigure } from "../../features/guide/state.js";
 import type { Controller } from "../../model/core/controller.js";
 import { stable } from "./arrangements.js";
 
@@ -32,19 +33,19 @@ export function addGuide(controller: Controller): GuidedController {
  */
 export function guided(
   controller: GuidedController,
-  hostLayout: StepLayout | undefined,
+  { layout, showsOnlyError }: { layout: StepLayout | undefined; showsOnlyError: boolean },
   explore: () => void,
 ) {
   const { guide, coursePage, failure, unopened, offersRetry } = controller.state;
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
-  const isBrief = guide?.isOwn && !guide.lesson.steps.some(({ task }) => task);
-  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  const isBrief = guide && isFigure(guide);
+  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-only-error=${showsOnlyError} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable(stepParts(guide, hostLayout))}
+      .shown=${stable(stepParts(guide, layout))}
       .bare=${true}
       .plain=${true}
       .director=${guard([], () => new StepLink(controller))}

@@ -36,14 +36,14 @@ export const printLayout = css`
     raft-side-panel:not(:has(raft-event-list)),
     raft-branches,
     .banner,
-    .printout:has(~ [data-covered], ~ [data-compares]),
+    .printout:has(~ [data-covered], ~ [data-compares], ~ [data-only-error]),
     .instead.picture ~ .laboratory {
       display: none;
     }
-    /* The current caption would contradict a picture of another moment. A task is still printed. */
-    .instead.picture ~ [data-brief] raft-guide,
-    /* The texts of a cluster that is not in memory are empty, and would contradict its picture. */
-    [data-asleep] ~ .cluster :is(.sides, raft-guide) {
+    /* The current caption would contradict the tag's picture, or repeat its text. A task is still printed. */
+    .instead:is(.picture, .text) ~ [data-brief] raft-guide,
+    /* The texts of a cluster that is not in memory, or that prints a later moment, would contradict its picture. */
+    :is([data-asleep], .instead.outcome) ~ .cluster :is(.sides, raft-guide) {
       display: none;
     }
   }

@@ -158,6 +158,24 @@ export const layout = css`
     }
   }
 
+  /* See fallback.ts. The tag's own content stands for the figure, and the error can't be closed. */
+  .cluster.guided[data-only-error] {
+    display: block;
+    height: auto;
+    min-height: 0;
+  }
+  .cluster.guided[data-only-error] .banner {
+    position: static;
+    box-shadow: none;
+  }
+  .guided[data-only-error] > :not(.banner),
+  .guided[data-only-error] .banner button {
+    display: none;
+  }
+  .instead:has(~ [data-only-error]) {
+    display: block;
+  }
+
   ${laboratoryLayout}
   ${sidesLayout}
   ${siteLayout}

@@ -311,11 +311,12 @@ export class RaftCluster extends anyDocument(LitElement) {
    * Later events are kept.
    */
   rewind(events: number): void {
-    this.#call(({ controller }) => controller.goTo(events));
+    this.goTo(events);
   }
 
   /** Goes backwards or forwards to the moment after the given number of events. */
   goTo(events: number): void {
+    this.#call(({ figure }) => figure.keepMoment());
     this.#call(({ controller }) => controller.goTo(events));
   }
 

@@ -6,6 +6,7 @@
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { State } from "../../model/core/state.js";
+import { actionsIn } from "../../model/core/time/action-count.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";
@@ -336,8 +337,4 @@ function dropPunctuation(): void {
   if (hash !== location.hash && !isLinkText(hash)) {
     history.replaceState(null, "", hash);
   }
-}
-
-function actionsIn({ branches }: State): number {
-  return branches?.branches.reduce((sum, { interventions }) => sum + interventions, 0) ?? 0;
 }

@@ -8,6 +8,7 @@ import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";
 import { defaultTheme } from "../../picture/canvas/palette.js";
 import { asSvgText, type Still } from "../../picture/canvas/still.js";
+import { subjectParts } from "../../picture/paint/look.js";
 import { type Format, stillOf } from "./still.js";
 
 /** The width of a column of text, on screen and on paper. */
@@ -45,8 +46,7 @@ export function layoutOf({ stageMode }: State) {
 
 /** Returns the SVG that stands for an embedded cluster or exercise where it cannot run. */
 export function fallbackPicture(run: RunningWorld, state: State, exerciseTitle?: string): string {
-  const layout = layoutOf(state);
-  const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
+  const parts = subjectParts(layoutOf(state), true);
   const format = { parts, width: COLUMN_WIDTH, theme: defaultTheme("light") };
   const describe = exerciseTitle === undefined ? framePicture : exercisePicture;
   return asSvgText(stillOfRun(run, state, { ...format, describe, title: exerciseTitle }));

@@ -1,5 +1,6 @@
 /** The guide's text column: one short text and one big button. The files in `panel` render its pieces. */
 import { html, nothing } from "lit";
+import { guard } from "lit/directives/guard.js";
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import harm from "../../../../src/text/en/harm.json" with { type: "json" };
 import { catchUpNote } from "../../cluster/controls/catch-up.js";
@@ -19,8 +20,8 @@ import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "./p
 import { guideStyles } from "./panel/raft-guide.css.js";
 import { relax, reveal } from "./panel/reveal.js";
 import { whereabouts } from "./panel/whereabouts.js";
-import { stepWords } from "./panel/words.js";
-import { asksQuestion, questionOf } from "./state.js";
+import { roomForCaptions, stepWords } from "./panel/words.js";
+import { asksQuestion, isFigure, questionOf } from "./state.js";
 import { nameStyles } from "./step-text.js";
 
 /** The button “More” is shown only if at least this many pixels of text are hidden. */
@@ -109,8 +110,9 @@ export class RaftGuide extends Part {
       endings && this.hidesEnding
         ? ({ label: harm.with_rule_on, look: "down", press: this.#scrollToEnd } as const)
         : undefined;
+    const text = html`${stepWords(controller, state)}${catchUpNote(controller.state)}`;
     return html`${whereabouts(controller, state)}
-      <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>
+      <div class="words" aria-live="polite">${isFigure(state) ? html`<div>${text}</div>${guard([state.lesson], () => roomForCaptions(state))}` : text}</div>
       ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
       ${trial ? html`<raft-clock-trial .controller=${controller} .lesson=${trial}></raft-clock-trial>` : nothing}
       ${flawNote(controller, state)}${ruleNotes(controller, state)}

@@ -18,6 +18,11 @@ export function lessonText({ isOwn }: Pick<GuideState, "isOwn">, text = ""): str
   return isOwn ? text : translated(text);
 }
 
+/** True for an author's run with captions and without tasks. It is not called a lesson, and has no answers to hide. */
+export function isFigure({ isOwn, lesson }: GuideState): boolean {
+  return Boolean(isOwn) && !lesson.steps.some(({ task }) => task);
+}
+
 /** Returns the question that awaits an answer, if any. */
 export function questionOf(state: GuideState): Question | undefined {
   const task = state.lesson.steps[state.at]?.task;

@@ -15,8 +15,6 @@ export interface SceneOptions extends SceneFilter {
   readonly isPlaying?: boolean;
   /** True to compare the stores key by key, once the discs cannot hold them. */
   readonly comparesStores?: boolean;
-  /** True to say which replicas lack a majority because of cut links. */
-  readonly namesShortfalls?: boolean;
   /** True to mark the entries that were skipped as repeats, and the leader's next index during a repair. */
   readonly marksLogs?: boolean;
   /** The wall time, which limits how often the stores change in a fast or busy run. */
@@ -29,6 +27,8 @@ export interface SceneOptions extends SceneFilter {
 export interface SceneFilter {
   readonly hidesTimers?: boolean;
   readonly hidesTerms?: boolean;
+  /** True to say which replicas lack a majority because of cut links. */
+  readonly namesShortfalls?: boolean;
   /** True to omit what a leader knows of its followers, and unfinished writes unless the disks are drawn. */
   readonly hidesProgress?: boolean;
   /** True to omit the flashes of commits. */

@@ -16,7 +16,7 @@ import { EXAM } from "../course/course.js";
 import { exerciseButtons, numberForm } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState } from "../guide-state.js";
-import { answersAtOnce, questionOf } from "../state.js";
+import { answersAtOnce, isFigure, questionOf } from "../state.js";
 import { type BigButton, bigButton } from "./big-button.js";
 
 /**
@@ -45,7 +45,8 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
   const { guide } = controller;
   const { phase, exercise, place, chosen, guessed } = state;
   if (phase === "left") {
-    const label = exercise ? assigned.back_to_the_exercise : words.back_to_the_lesson;
+    const back = isFigure(state) ? words.back_to_the_captions : words.back_to_the_lesson;
+    const label = exercise ? assigned.back_to_the_exercise : back;
     return { label, press: () => guide.resume() };
   }
   if (phase === "over") {

@@ -72,6 +72,13 @@ export const guideStyles = css`
   :host([brief]) :is(.flaw, .act) {
     margin-block-start: 0.25rem;
   }
+  .room {
+    display: none;
+    visibility: hidden;
+  }
+  .room span::before {
+    content: attr(data-text);
+  }
   :is(.flaw, .mistake) b {
     color: var(--_danger);
   }
@@ -283,6 +290,16 @@ export const guideStyles = css`
     }
     :host([compares]) {
       height: auto;
+    }
+    @media screen {
+      :host([brief]) .words {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+      }
+      :host([brief]) .words > div {
+        display: block;
+        grid-area: 1 / 1;
+      }
     }
     :host([compares]) .words {
       flex: none;

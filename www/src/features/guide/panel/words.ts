@@ -13,8 +13,8 @@ import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
 import { sheetSummary } from "../exercise/student.js";
 import type { GuideState, Step } from "../guide-state.js";
-import { hasForm, lessonText } from "../state.js";
-import { stepText, unbroken } from "../step-text.js";
+import { hasForm, isFigure, lessonText } from "../state.js";
+import { keepUnits, piecesOf, stepText, unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 import { choices } from "./choices.js";
 import { meansText } from "./means.js";
@@ -31,7 +31,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   }
   if (phase === "over") {
     const next = !state.isOwn && scenarioAfter(controller.state.shipped, controller.state.source);
-    return html`<h2>${words.end_of_lesson}</h2>
+    return html`<h2>${isFigure(state) ? words.end_of_figure : words.end_of_lesson}</h2>
       <p>${unbroken(lessonText(state, lesson.learned ?? step?.task?.learned ?? step?.say))}</p>
       ${mistakeNote(state)}
       ${next ? html`<p>${words.next_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
@@ -54,9 +54,26 @@ export function stepWords(controller: GuidedController, state: GuideState) {
     ${step ? smallPrint(controller, state, step) : nothing}`;
 }
 
-function mistakeNote({ mistake }: GuideState) {
-  return mistake
-    ? html`<p class="mistake"><b>${words.lesson_mistake}</b>${space()}${mistake}</p>`
+/**
+ * Renders an invisible copy of each caption, so that the tallest decides where the buttons are. The style sheet
+ * supplies the copies' text, so that a script which reads the figure finds only the shown caption.
+ */
+export function roomForCaptions({ lesson }: GuideState) {
+  const copyOf = (text: string, styled: boolean) =>
+    piecesOf(keepUnits(text)).map(({ text, names: [name] }) => {
+      const look = name ? (styled ? `name ${name.kind}` : "unbroken") : "";
+      return html`<span class=${look} data-text=${text}></span>`;
+    });
+  return lesson.steps.map(
+    ({ title = lesson.title, say }) =>
+      html`<div class="room"><h2>${copyOf(title, false)}</h2><p>${copyOf(say, true)}</p></div>`,
+  );
+}
+
+function mistakeNote(state: GuideState) {
+  const lead = isFigure(state) ? words.figure_mistake : words.lesson_mistake;
+  return state.mistake
+    ? html`<p class="mistake"><b>${lead}</b>${space()}${state.mistake}</p>`
     : nothing;
 }
 
@@ -64,10 +81,12 @@ function mistakeNote({ mistake }: GuideState) {
  * Renders the text shown after the learner has deviated from the lesson: their move, and the
  * cluster's current situation.
  */
-function leftWords({ state: { frame } }: GuidedController, { exercise, did }: GuideState) {
+function leftWords({ state: { frame } }: GuidedController, state: GuideState) {
   const now = frame && situationOf(frame.view);
-  return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_lesson}</h2>
-    <p>${say(words.not_in_the_lesson, { did: spelled(did) })}</p>
+  const heading = isFigure(state) ? words.you_have_changed_the_run : words.you_have_left_the_lesson;
+  const text = isFigure(state) ? words.not_in_the_captions : words.not_in_the_lesson;
+  return html`<h2>${state.exercise ? assigned.not_allowed : heading}</h2>
+    <p>${say(text, { did: spelled(state.did) })}</p>
     ${now ? html`<p><b>${words.now}</b>${space()}${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
 }
 

@@ -13,6 +13,8 @@ import type { MessageNotes } from "./facts.js";
 export interface LessonOptions {
   readonly timers: boolean;
   readonly terms: boolean;
+  /** True if replicas without a majority are labelled, which would answer the question of a task. */
+  readonly shortfalls: boolean;
   readonly spotlight: Spotlight;
   /** True if the task is "Be a replica", so that the client is not the user. */
   readonly playsReplica: boolean;
@@ -29,6 +31,7 @@ export function filterOf(lesson: LessonOptions, view: View, logs = true): SceneF
   return {
     hidesTimers: !lesson.timers,
     hidesTerms: !lesson.terms,
+    namesShortfalls: lesson.shortfalls,
     hidesProgress: true,
     hidesSuccess: true,
     showsOwnStanding: true,

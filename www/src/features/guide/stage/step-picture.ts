@@ -7,7 +7,7 @@ import type { Harm } from "../../../picture/scene/harm.js";
 import type { Spotlight } from "../../../picture/scene/spotlight.js";
 import type { Name } from "../../../picture/scene/subject.js";
 import type { GuideState } from "../guide-state.js";
-import { lessonText } from "../state.js";
+import { isFigure, lessonText } from "../state.js";
 import { factsOf } from "./facts.js";
 import { filterOf, type LessonOptions } from "./filter.js";
 import { withSubjects } from "./subjects.js";
@@ -87,6 +87,7 @@ function optionsOf(guide: GuideState | undefined, playing: boolean) {
   return {
     timers: step?.show.includes("timers") ?? false,
     terms: step?.show.includes("terms") ?? false,
+    shortfalls: guide !== undefined && isFigure(guide),
     playsReplica: step?.ruling !== undefined,
     links: !guide?.reached && may("links", "cut", "heal", "hold_next"),
     client: about.includes("client") || may("leave", "return", "mislead"),
