@@ -3,6 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import { marked } from "marked";
 import failover from "../../../src/sim/scenario/shipped/330-failover.json" with { type: "json" };
 import words from "../../../src/text/en/controls.json" with { type: "json" };
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { say } from "../../src/base/text/say.js";
 import { type System, snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
@@ -21,6 +22,7 @@ async function actAndEmbed(page: Page) {
   await call(cluster, (element) =>
     element.apply({ crash: { replica: element.snapshot?.view.leader ?? 0 } }),
   );
+  expect(await page.evaluate(() => customElements.get("raft-embedding")?.name)).toBeUndefined();
   await use(cluster, "Embed");
   return { cluster, leader, dialog: cluster.getByRole("dialog", { name: "Embed this run" }) };
 }
@@ -81,11 +83,10 @@ test("the recommended tag shows its title and its captions in full, at one heigh
 test("captions outlive the dialog, and each appears at its moment", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const { cluster, dialog, leader } = await actAndEmbed(page);
-  expect(await page.evaluate(() => customElements.get("raft-captions")?.name)).toBeUndefined();
   await dialog.getByLabel("With my own captions").check();
   const fields = dialog.getByLabel(/^Caption/);
-  // The start, a leader, the crash, the next leader and the end.
-  await expect(fields).toHaveCount(5);
+  // The start, a leader, the crash, the shown moment, the next leader and the end.
+  await expect(fields).toHaveCount(6);
   await fields.nth(2).fill(ODD);
   await dialog.getByRole("button", { name: "Remove" }).first().click();
   await dialog.getByRole("button", { name: "Close" }).click();
@@ -137,7 +138,9 @@ test("the advice on the script fits the publishing system", async ({ page }) => 
   await expect(dialog).toContainText(say(words.embed_site_script, { files }));
 });
 
-test("another seed starts with new captions", async ({ page }) => {
+test("another seed starts with new captions, and the old ones can be reopened", async ({
+  page,
+}) => {
   const { cluster, dialog } = await actAndEmbed(page);
   const first = dialog.getByLabel(/^Caption/).first();
   await dialog.getByLabel("With my own captions").check();
@@ -148,6 +151,12 @@ test("another seed starts with new captions", async ({ page }) => {
   await use(cluster, "Embed");
   await dialog.getByLabel("With my own captions").check();
   await expect(first).toHaveValue(suggested);
+  await dialog.getByText("Earlier draft").click();
+  await expect(dialog.locator("details")).toContainText(ODD);
+  await dialog.getByRole("button", { name: "Reopen" }).click();
+  await expect(first).toHaveValue(ODD);
+  expect(await call(cluster, ({ seed }) => seed)).not.toBe(77);
+  await expect(dialog.locator("details")).toHaveCount(0);
 });
 
 test("any caption survives Markdown, templates and a frame's address", async ({ page }) => {
@@ -210,4 +219,49 @@ test("a mistake in a tag is named once", async ({ page }) => {
     await expect(cluster.getByText(advice).first()).toBeVisible();
     expect(warnings).toEqual([expect.stringContaining(advice)]);
   }
+});
+
+test("a slip in a captioned tag shows the error and the paragraph, until a script uses the cluster", async ({
+  sharedPage: page,
+}) => {
+  const tag = `<raft-cluster parts="guide" scenario='{"title": "A" "steps": []}'><p>Mine.</p></raft-cluster>`;
+  const uses: ((element: RaftCluster) => unknown)[] = [
+    (element) => void element.put("x", "1"),
+    (element) => element.apply({ crash: { replica: 1 } }),
+    (element) => element.open("first-election"),
+  ];
+  for (const use of uses) {
+    const figure = await host(page, tag);
+    await expect(figure.getByRole("alert")).toContainText("can't be run");
+    expect(await call(figure, (element) => element.open("{"))).toBe(false);
+    await expect(page.getByText("Mine.")).toBeVisible();
+    await expect(
+      figure.locator("raft-stage, raft-guide, button").filter({ visible: true }),
+    ).toHaveCount(0);
+    expect((await boxOf(figure)).height).toBeLessThan(200);
+    await call(figure, use);
+    await expect(figure.locator("raft-stage")).toBeVisible();
+    await expect(page.getByText("Mine.")).toBeHidden();
+  }
+});
+
+test("on a phone, “Next” stays in one place under captions of any length", async ({
+  sharedPage: page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const texts = ["Short.", "R1 leads in term 1, and stores x = 1. ".repeat(6), "Two\nlines."];
+  const lesson = { title: "Mine", steps: texts.map((say) => ({ say, at_us: 0 })) };
+  const scenario = JSON.stringify({ ...lesson, recording: { scenario: {}, seed: 1 } });
+  const figure = await host(
+    page,
+    `<raft-cluster parts="guide" scenario='${scenario}' style="width: 328px"></raft-cluster>`,
+  );
+  const next = figure.getByRole("button", { name: "Next" });
+  const tops = new Set<number>();
+  for (const text of texts) {
+    await expect(figure.locator("raft-guide")).toContainText(text);
+    tops.add(Math.round((await boxOf(next)).y - (await boxOf(figure)).y));
+    await next.click();
+  }
+  expect(tops.size).toBe(1);
 });

@@ -4,10 +4,10 @@ import type { Action, Notice, Scenario, View } from "../../pkg/raftarium.js";
 import { type Caption, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
 import { goOn, inCopy, playedTo } from "../../src/model/core/world/copies.js";
 import { type Learner, put, withLearner } from "../lessons/learner.js";
-import { EVERY_CASE, generator, seeds } from "../wide.js";
+import { EVERY_CASE, seeds } from "../wide.js";
+import { CRASH, randomRun } from "./random-run.js";
 
 const STEP_US_MAX = 5_000_000;
-const CRASH: Action = { crash: { replica: "leader" } };
 
 /** Makes each action that is possible after its delay, as an author does in the laboratory. */
 function record(learner: Learner, scenario: Partial<Scenario>, moves: [number, Action][]) {
@@ -113,29 +113,6 @@ test(
     expect(play(learner, link, captions).at(-1)?.last.violation).toBeDefined();
   }),
 );
-
-function randomRun(seed: number) {
-  const draw = generator(seed);
-  const pick = <T>(...all: T[]) => all[draw(all.length)] as T;
-  const replicas = pick(1, 3, 5, 5);
-  const moves = Array.from({ length: 1 + draw(7) }, (_, number): [number, Action] => {
-    const replica = 1 + draw(replicas);
-    const action = pick<Action>(
-      put(String(number)),
-      put(String(number)),
-      { request: { operation: { get: { key: "x" } } } },
-      CRASH,
-      { crash: { replica } },
-      { restart: { replica: "any" } },
-      { isolate: { replica: pick<number | "leader">(replica, "leader") } },
-      { partition: { groups: [[1, 2]] } },
-      { heal_all: {} },
-      { time_out: { replica } },
-    );
-    return [pick(0, draw(20_000), draw(400_000), draw(2_000_000), draw(12_000_000)), action];
-  });
-  return { scenario: { seed, replicas, protocol: { pre_vote: draw(3) === 0 } }, moves, draw };
-}
 
 /** The roles, logs, stores and waiting requests. */
 function picture({ replicas, clients }: View) {

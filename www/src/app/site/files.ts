@@ -3,6 +3,7 @@ import controls from "../../../../src/text/en/controls.json" with { type: "json"
 import type { InputKind } from "../../../pkg/raftarium.js";
 import { say } from "../../base/text/say.js";
 import { inputKind, isDocument, isTestFile } from "../../base/wasm/load.js";
+import { holdsEmbedding, openEmbedding } from "../../cluster/controls/embedding-code.js";
 import { FIGURE_READER, figureReaderFor, textOf } from "../../cluster/controls/scenario-file.js";
 import { FILES_MAX, filesIn, headOf } from "../../cluster/ui/files/dropped.js";
 import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
@@ -15,8 +16,8 @@ import { type Section, sectionOf } from "../route.js";
 import { withLessons } from "./lessons.js";
 import { loadEditor, loadOwn, loadTeachers } from "./sections.js";
 
-/** A figure is a story or a table. A file is superseded if the user has opened something else during a download. */
-type FileKind = InputKind | "figure" | "superseded";
+/** A figure is a story or a table, and an embedding has a tag. A file is superseded if the user has opened something else during a download. */
+type FileKind = InputKind | "figure" | "embedding" | "superseded";
 
 /** No story, table, link or saved work is longer, even in UTF-16. */
 const RECOGNISED_BYTES_MAX = 4 << 20;
@@ -73,7 +74,10 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
       return undefined;
     }
     const text = await fileText(file).catch(() => "");
-    const kind = inputKind(text) ?? (await figureKind(file, text));
+    const known = inputKind(text);
+    const kind = holdsEmbedding(text, known)
+      ? "embedding"
+      : (known ?? (await figureKind(file, text)));
     return kind && { file, text, kind };
   }
 
@@ -100,6 +104,11 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
       case "figure":
         show("story");
         return (await loadEditor())?.open(only.text);
+      case "embedding":
+        show("laboratory");
+        // The guide must close first, or it would take charge of the figure's run.
+        await cluster?.updateComplete;
+        return cluster ? openEmbedding(only.text, cluster.controller) : undefined;
       case "page_link":
         location.hash = only.text.slice(only.text.lastIndexOf("#")).replaceAll(/\s/g, "");
         return;

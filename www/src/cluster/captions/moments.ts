@@ -14,6 +14,15 @@ const AFTERMATH_US = 1_000_000;
 const APPROACH_US = 10_000_000;
 const NOTICES_MAX = 1000;
 
+/** The key of the caption at the run's end. */
+export const END = "end";
+
+/** A step that the author has written earlier, and the moment at which it ends. */
+export interface GivenStep {
+  readonly step: Step;
+  readonly endUs: number;
+}
+
 export interface Caption {
   /** Identifies the moment, also after the run has gone on. */
   readonly key: string;
@@ -24,15 +33,19 @@ export interface Caption {
   readonly from_us?: number;
   /** The moments by which each later consequence of the latest action has occurred, in order. */
   readonly changesUs?: readonly number[];
+  readonly given?: GivenStep;
 }
 
-/** Suggests captions for the start, the actions, the new leaders and the end of the shown branch. */
-export function suggestedCaptions(run: RunningWorld): Caption[] {
+/**
+ * Suggests captions for the start, the actions, the new leaders and the end of the shown branch. The branch counts
+ * as played up to `leastUs` at least.
+ */
+export function suggestedCaptions(run: RunningWorld, leastUs = 0): Caption[] {
   const recording = run.enter((world) => world.recording());
   const done = recording.interventions ?? [];
   // A link's run is known only as far as it has been played.
   const playedUs = run.enter((world) => world.summarisedUntil().at_us);
-  const wantedUs = Math.max(playedUs, (done.at(-1)?.at_us ?? 0) + AFTERMATH_US);
+  const wantedUs = Math.max(playedUs, leastUs, (done.at(-1)?.at_us ?? 0) + AFTERMATH_US);
   const planned = run.scenario.actions
     .filter(({ at_us }) => at_us <= wantedUs)
     .map(({ at_us, do: action }, index) => ({ at_us, action, after_events: index }));
@@ -78,21 +91,40 @@ export function suggestedCaptions(run: RunningWorld): Caption[] {
         return { ...election, changesUs: consequencesUs(election.at_us, whileLeading) };
       }),
       ...reached.map((action) => ({ ...action, changesUs: consequencesUs(action.at_us) })),
-      { key: "end", at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
+      { key: END, at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
     ].sort((a, b) => a.at_us - b.at_us);
   });
 }
 
-/** Makes a step of each caption. A step includes the latest action's consequences, until another step begins. */
-export function stepsOf(captions: readonly Caption[]): Step[] {
+/**
+ * Makes a step of each caption. A step includes the latest action's consequences, until another step begins or
+ * another caption's moment has come. A pasted step changes only as far as a new caption makes that necessary.
+ */
+export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "ring"): Step[] {
   let previousUs = 0;
-  return captions.map((caption, index) => {
-    const nextUs = Math.min(...captions.slice(index + 1).flatMap(({ from_us }) => from_us ?? []));
-    const at_us = caption.changesUs?.findLast((us) => us < nextUs) ?? caption.at_us;
+  let writtenUs = 0;
+  return captions.map((caption, index): Step => {
+    const { given, text: say } = caption;
+    const later = captions.slice(index + 1).filter((other) => !given || !other.given);
+    const nextUs = Math.min(...later.map(({ from_us, at_us }) => from_us ?? at_us + 1));
+    const leastUs = Math.max(previousUs, caption.at_us);
+    if (given) {
+      const { step, endUs } = given;
+      previousUs = Math.max(leastUs, Math.min(endUs, nextUs - 1));
+      if (step.at_us === undefined) {
+        return { ...step, say };
+      }
+      // The steps' times must be in order, also that of a step which then waits for an event.
+      writtenUs = Math.max(writtenUs, step.on ? step.at_us : Math.min(step.at_us, previousUs));
+      return { ...step, say, at_us: writtenUs };
+    }
+    const at_us = Math.max(leastUs, caption.changesUs?.findLast((us) => us < nextUs) ?? 0);
     const from_us = Math.max(caption.from_us ?? 0, at_us - APPROACH_US);
     const skip = from_us > previousUs ? { from_us } : {};
     previousUs = at_us;
-    return { say: caption.text, ...skip, at_us, show: ["logs", "terms"] };
+    writtenUs = at_us;
+    const show: Step["show"] = ["logs", "terms", "timers"];
+    return { say, ...skip, at_us, show, ...(layout !== "ring" && { layout }) };
   });
 }
 

@@ -6,6 +6,7 @@ import { inputKind, loadCore } from "../../base/wasm/load.js";
 import { STORIES_MODULE } from "../../base/wasm/modules.js";
 import type { Controller } from "../../model/core/controller.js";
 import { fileText } from "../../model/core/file-text.js";
+import { holdsEmbedding, openEmbedding } from "./embedding-code.js";
 import { loadFor } from "./later-code.js";
 
 /** The maximum file size. The core also rejects longer files; checking here avoids reading them. */
@@ -24,11 +25,14 @@ export async function openFile(file: File, controller: Controller): Promise<void
     return;
   }
   // If the core does not load, the element shows the reason.
-  const mayBeFigure = await loadCore().then(
-    () => inputKind(text) === undefined,
-    () => false,
+  const kind = await loadCore().then(
+    () => inputKind(text),
+    () => "scenario" as const,
   );
-  if (!mayBeFigure) {
+  if (holdsEmbedding(text, kind)) {
+    return openEmbedding(text, controller);
+  }
+  if (kind !== undefined) {
     controller.open(text);
     return;
   }

@@ -2,8 +2,12 @@
  * Shows the code that embeds a run or an exercise in another page, for each publishing system.
  */
 import { css, html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import embed from "../../../../src/text/en/embed.json" with { type: "json" };
+import { CODES } from "../../base/languages/language-files.js";
+import { matching } from "../../base/languages/translations.js";
+import { currentLanguage } from "../../base/text/language.js";
 import { shown } from "../../base/text/say.js";
 import {
   configuresScript,
@@ -15,8 +19,8 @@ import {
   snippet,
   takesPicture,
 } from "../../base/text/snippets.js";
-import type { Controller } from "../../model/core/controller.js";
 import { copyText } from "../ui/clipboard.js";
+import { choicesIn } from "../ui/embed-choices.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
 import { saveIcon } from "../ui/icons.js";
@@ -26,17 +30,9 @@ import { shared } from "../ui/styles/shared.css.js";
 /** nginx and Apache refuse a request for an address of more than about this many characters. */
 const ADDRESS_MAX = 8000;
 
-/** The author's publishing system, which stays the same for everything that is embedded. */
-const systems = new WeakMap<Controller, System>();
-
 export class RaftSnippet extends Part {
-  static override properties = {
-    embedding: { attribute: false },
-    pictured: { state: true },
-  };
+  static override properties = { embedding: { attribute: false } };
   declare embedding: Embedding;
-  /** True if the embedding code includes the picture. */
-  declare private pictured: boolean;
 
   static override styles = [
     shared,
@@ -69,18 +65,15 @@ export class RaftSnippet extends Part {
     `,
   ];
 
-  constructor() {
-    super();
-    this.pictured = false;
-  }
-
   override render() {
-    const { embedding, pictured } = this;
-    const system = systems.get(this.controller) ?? "html";
+    const { embedding } = this;
+    const choices = choicesIn(this.controller);
+    const { system, pictured } = choices;
+    const language = translationFor(embedding);
     const { base } = this.controller.sharing;
     const site = base?.startsWith("http") ? base : undefined;
     const picture = pictured ? embedding.picture : undefined;
-    const code = snippet(system, { ...embedding, site, picture });
+    const code = snippet(system, { ...embedding, site, picture, language });
     // A frame has a lesson in its query, which goes to the server.
     const isFrame = ["iframe", "sandbox", "jupyter"].includes(system);
     const isTooLong = isFrame && embedding.lesson && code.length > ADDRESS_MAX;
@@ -88,7 +81,7 @@ export class RaftSnippet extends Part {
         <label>
           ${words.for}
           ${select(system, choicesOf(SYSTEMS), (system) => {
-            systems.set(this.controller, system);
+            choices.system = system;
             this.requestUpdate();
           })}
         </label>
@@ -96,7 +89,7 @@ export class RaftSnippet extends Part {
         <label title=${words.embed_picture_about}>
           <input
             type="checkbox"
-            .checked=${pictured}
+            .checked=${live(pictured)}
             ?disabled=${!takesPicture(system)}
             @change=${this.#choosePicture}
           />
@@ -113,12 +106,13 @@ export class RaftSnippet extends Part {
       ></textarea>
       ${isTooLong ? html`<p role="alert">${embed.long_address}</p>` : nothing}
       <p class="muted">
-        ${advice(system, site)} ${system === "hugo" ? words.embed_hugo : nothing}
+        ${advice(system, site, language)} ${system === "hugo" ? words.embed_hugo : nothing}
       </p>`;
   }
 
   readonly #choosePicture = (event: Event) => {
-    this.pictured = (event.target as HTMLInputElement).checked;
+    choicesIn(this.controller).pictured = (event.target as HTMLInputElement).checked;
+    this.requestUpdate();
   };
 
   readonly #copy = async () => {
@@ -132,9 +126,14 @@ export class RaftSnippet extends Part {
   };
 }
 
+/** Returns the code of the figure's language, unless that is English. A revised tag keeps its own. */
+function translationFor({ attributes }: Embedding): string | undefined {
+  return matching(attributes?.lang ?? currentLanguage().code, CODES);
+}
+
 /** Says which files the author needs, with a link if our own site serves them. */
-function advice(system: System, site: string | undefined) {
-  const files = filesFor(system, site !== undefined);
+function advice(system: System, site: string | undefined, language: string | undefined) {
+  const files = filesFor(system, site !== undefined, language);
   const [file] = files;
   if (file === undefined) {
     return nothing;
@@ -144,5 +143,10 @@ function advice(system: System, site: string | undefined) {
     file === LIGHT_ARCHIVE
       ? words.embed_light
       : shown(placing, { files: html`<code>${files.join(", ")}</code>` });
-  return html`${text} ${site && html`<a href=${new URL(file, site).href} download>${shown(words.embed_load, { file: html`<code>${file}</code>` })}</a>`}`;
+  const links = files.map(
+    (file) =>
+      site &&
+      html` <a href=${new URL(file, site).href} download>${shown(words.embed_load, { file: html`<code>${file}</code>` })}</a>`,
+  );
+  return html`${text}${links}`;
 }

@@ -1,0 +1,103 @@
+/** Decides what the code of each kind holds: the run, the captions, and whatever a revised figure had. */
+import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import { linkOf, type Recording, type Step } from "../../../pkg/raftarium.js";
+import { runSummary } from "../../base/text/run-summary.js";
+import { translated } from "../../base/text/say.js";
+import type { Attributes, Embedding } from "../../base/text/snippets.js";
+import { enterCore, isLink, openLink } from "../../base/wasm/load.js";
+import type { Controller } from "../../model/core/controller.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { fallbackPicture, layoutOf } from "../stage/picture.js";
+import { type Draft, firstDifferenceUs } from "./draft.js";
+import { recordingOf } from "./given.js";
+import { stepsOf } from "./moments.js";
+import type { Original } from "./work.js";
+
+/** These attributes say how a figure is played, which differs with and without own captions. */
+const PLAYBACK = ["parts", "level", "controls", "paused"];
+
+export function aboutRun(run: RunningWorld): string {
+  const { title, timing } = run.scenario;
+  const { interventions = [] } = run.enter((world) => world.recording());
+  return runSummary(interventions, timing.tick_us) ?? translated(title);
+}
+
+/** On paper and without scripts, the captions stand for the lesson. */
+export function paragraphOf(steps: readonly Step[]): string {
+  return steps.map(({ say }) => say).join(" ");
+}
+
+/** The embeddings of a run, as it was at one moment. */
+export class Embeddings {
+  readonly #original: Original | undefined;
+  readonly #recording: Recording;
+  readonly #fragment: string;
+  readonly #about: string;
+  readonly #picture: string;
+  readonly #layout: Step["layout"];
+
+  constructor(controller: Controller, run: RunningWorld, original: Original | undefined) {
+    this.#original = original;
+    this.#recording = run.enter((world) => world.recording());
+    this.#fragment = controller.sharing.address()?.fragment ?? "";
+    this.#about = aboutRun(run);
+    this.#picture = fallbackPicture(run, controller.state);
+    this.#layout = layoutOf(controller.state);
+  }
+
+  atMoment(): Embedding {
+    return { ...this.#common(false), link: `#${this.#fragment}` };
+  }
+
+  fromStart(): Embedding {
+    const original = this.#original;
+    const embedding = { ...this.#common(false), link: this.#startLink(this.#recording) };
+    const isUnchanged =
+      original &&
+      firstDifferenceUs(original.actions, this.#recording.interventions ?? []) === Infinity;
+    // A scenario's name or JSON is easier to read and to edit than a link.
+    return isUnchanged && !original.isLesson && !isLink(original.source)
+      ? { ...embedding, scenario: original.source }
+      : embedding;
+  }
+
+  withCaptions(draft: Draft): Embedding {
+    const kept = draft.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
+    const steps = stepsOf(kept, this.#layout);
+    const given = draft.given?.lesson;
+    // The link to a changed run has the lesson's rules, and must not have its old captions.
+    const { recording, rules, ...others } = given ?? {};
+    const scenario = given ? recordingOf(given).scenario : this.#recording.scenario;
+    const fields = draft.isAsGiven && given ? given : others;
+    return {
+      ...this.#common(true),
+      link: this.#startLink({ ...this.#recording, scenario }),
+      about: paragraphOf(steps),
+      lesson: { ...fields, title: draft.title ?? words.usual_title, steps },
+    };
+  }
+
+  #common(isLesson: boolean) {
+    const original = this.#original;
+    const given = original?.attributes;
+    const isSameKind = original?.isLesson === isLesson;
+    const others = Object.entries(given ?? {}).filter(([name]) => !PLAYBACK.includes(name));
+    const attributes: Attributes = isSameKind && given ? given : Object.fromEntries(others);
+    return {
+      about: this.#about,
+      picture: this.#picture,
+      attributes,
+      hasOwnPlayback: isSameKind && given !== undefined,
+      content: original?.keepsContent ? original.content : undefined,
+      frame: original?.frame,
+    };
+  }
+
+  #startLink(recording: Recording): string {
+    // The selection and the open panel belong to the moment.
+    const { sight, speed_ppm } = openLink(this.#fragment).view ?? {};
+    const original = this.#original;
+    const view = { paused: !original?.plays || original.isLesson, sight, speed_ppm };
+    return `#${enterCore(() => linkOf(JSON.stringify({ recording, view }))).fragment}`;
+  }
+}

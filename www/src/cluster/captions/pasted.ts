@@ -1,0 +1,170 @@
+/** Finds a figure in a text: a tag, a frame's address, a link or a lesson. Nothing in the text runs or loads. */
+import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import type { Attributes, Frame, System } from "../../base/text/snippets.js";
+import { FIRST_SCENARIO } from "../../model/core/state.js";
+
+export interface Pasted {
+  /** A link, a scenario's name, or JSON. */
+  readonly source: string;
+  /** The attributes of the tag, or the frame's query, without `scenario` and `link`. */
+  readonly attributes?: Attributes;
+  /** The markup between the tags, as it was written, without the dialog's picture. */
+  readonly content?: string | undefined;
+  readonly hasPicture?: boolean;
+  readonly frame?: Frame;
+  /** The publishing systems that have code of this form, the likeliest first. */
+  readonly systems?: readonly System[];
+  /** The number of tags in the text, of which this is the first. */
+  readonly tagCount?: number;
+}
+
+const START_TAG = /^<(?:"[^"]*"|'[^']*'|[^'">]+(?=['">]))*>/;
+const END_TAG = /<\/raft-cluster\s*>/i;
+/** The dialog writes its picture on one line. */
+const PICTURE =
+  /^<(?:svg xmlns="[^"]*"[^>]* role="img".*<\/svg>|img src="data:image\/svg\+xml,[^>]*>)/;
+const LINK = /\brun\.\d+\.[\w.-]*\w/;
+
+/** Throws an error that names the cause if the text holds no figure. */
+export function figureIn(text: string): Pasted {
+  // A caption may quote markup, so JSON is recognised first.
+  const found = /^\s*\{\s*"/.test(text)
+    ? { source: text.trim() }
+    : (tagIn(text) ?? scriptIn(text) ?? frameIn(text) ?? jsonIn(text) ?? linkIn(text));
+  if (!found) {
+    throw new Error(words.no_figure);
+  }
+  return found;
+}
+
+/** Returns the text of markup that is one plain paragraph. */
+export function paragraphIn(markup: string): string | undefined {
+  return /^<p>[^<]*<\/p>$/.test(markup) ? (parsed(markup, "p")?.textContent ?? "") : undefined;
+}
+
+function tagIn(text: string): Pasted | undefined {
+  // A chapter may also mention the bare tag in a sentence.
+  const tags = text
+    .split(/(?=<raft-cluster[\s>])/i)
+    .filter(
+      (it) => /^<raft-cluster\s/i.test(it) || (/^<raft-cluster>/i.test(it) && END_TAG.test(it)),
+    );
+  if (tags[0] === undefined) {
+    return undefined;
+  }
+  const before = text.slice(0, text.indexOf(tags[0]));
+  const isIndented = before.includes(".. raw:: html");
+  const [markup = "", after] = (isIndented ? tags[0].replace(/^ {3}/gm, "") : tags[0]).split(
+    END_TAG,
+  );
+  const element = parsed(markup, "raft-cluster");
+  if (element?.getAttributeNames().some((name) => /["']/.test(name))) {
+    throw new Error(words.cut_off);
+  }
+  const start = START_TAG.exec(markup)?.[0];
+  if (!element || start === undefined) {
+    throw new Error(words.incomplete);
+  }
+  const inner = after === undefined ? undefined : markup.slice(start.length).trim();
+  const hasPicture = PICTURE.test(inner ?? "");
+  const content = inner?.replace(PICTURE, "").trim();
+  const isMdx = start.includes(' paused=""') || (hasPicture && inner?.startsWith("<img"));
+  return {
+    ...withSource(attributesOf(element)),
+    // The dialog leaves out the paragraph below some pictures.
+    content: hasPicture && content === "" ? undefined : content,
+    hasPicture,
+    systems: isMdx ? ["mdx"] : systemsAfter(before),
+    tagCount: tags.length,
+  };
+}
+
+function systemsAfter(text: string): readonly System[] {
+  const signs = [
+    ["++++", "asciidoctor"],
+    [".. raw:: html", "sphinx"],
+    ["```{=html}", "pandoc"],
+    ["raftarium-light.js", "hugo"],
+    ["<script", "html"],
+  ] as const;
+  const system = signs.find(([sign]) => text.includes(sign))?.[1];
+  return system ? [system] : ["mdbook", "markdown", "mdx", "reveal"];
+}
+
+function scriptIn(text: string): Pasted | undefined {
+  if (!text.includes('createElement("raft-cluster")')) {
+    return undefined;
+  }
+  const settings = text.matchAll(
+    /\.(?:setAttribute\("([\w-]+)", |(\w+) = )("(?:[^"\\]|\\.)*")\)?;$/gm,
+  );
+  const given = Object.fromEntries(
+    [...settings].map(([, attribute, property, value = ""]) => [
+      attribute ?? property,
+      JSON.parse(value),
+    ]),
+  );
+  const lesson = "scenario" in given ? undefined : jsonIn(text);
+  return { ...withSource(given), ...lesson, systems: ["npm"] };
+}
+
+function frameIn(text: string): Pasted | undefined {
+  const element = /<iframe\s/i.test(text) && parsed(text, "iframe[src*='?'], iframe[src*='#']");
+  if (element) {
+    const { src = "", ...attributes } = attributesOf(element);
+    return atAddress(src, "sandbox" in attributes ? "sandbox" : "iframe", attributes);
+  }
+  const inNotebook = /\bIFrame\(\s*(["'])(.*?)\1/.exec(text)?.[2];
+  if (inNotebook) {
+    return atAddress(inNotebook, "jupyter");
+  }
+  const address = text
+    .split(/\s+/)
+    .find((word) => /[?&](scenario|level|controls|parts)=/.test(word));
+  return address ? atAddress(address, "iframe") : undefined;
+}
+
+function atAddress(address: string, system: System, attributes?: Attributes): Pasted {
+  const [, page = "", query, fragment = ""] = /^([^?#]*)([^#]*)(.*)/s.exec(address) ?? [];
+  const link = /^#(run|exercise|learn)\./i.test(fragment) ? { link: fragment } : {};
+  const given = { ...Object.fromEntries(new URLSearchParams(query)), ...link };
+  const isOurs = /(player|frame|embed)\.html$/.test(page);
+  if (!isOurs && !("scenario" in given || "link" in given)) {
+    throw new Error(words.no_figure);
+  }
+  // The site's own address names a run too, but is no frame.
+  return isOurs || attributes
+    ? { ...withSource(given), systems: [system], frame: { system, page, attributes } }
+    : withSource(given);
+}
+
+function jsonIn(text: string): Pasted | undefined {
+  const source = text.slice(text.indexOf("{"), text.lastIndexOf("}") + 1);
+  return /"steps"\s*:/.test(source) ? { source } : undefined;
+}
+
+function linkIn(text: string): Pasted | undefined {
+  // A mail program may have wrapped a link that stands alone.
+  const link = LINK.exec(text.trim().includes(" ") ? text : text.replace(/\s/g, ""))?.[0];
+  return link ? { source: `#${link}` } : undefined;
+}
+
+/** As in the element, the later of `scenario` and `link` wins. */
+function withSource(given: Attributes): Pasted {
+  const isSource = ([name]: [string, string]) => name === "scenario" || name === "link";
+  const all = Object.entries(given);
+  const [name, value = FIRST_SCENARIO] = all.findLast((it) => isSource(it) && it[1] !== "") ?? [];
+  return {
+    source: name === "link" ? `#${value.slice(value.indexOf("#") + 1)}` : value,
+    attributes: Object.fromEntries(all.filter((it) => !isSource(it))),
+  };
+}
+
+function attributesOf(element: Element): Attributes {
+  return Object.fromEntries([...element.attributes].map(({ name, value }) => [name, value]));
+}
+
+/** A parser's document has no window, so it runs no script and fetches nothing. */
+function parsed(markup: string, selector: string): Element | null {
+  return new DOMParser().parseFromString(markup, "text/html").querySelector(selector);
+}

@@ -1,0 +1,180 @@
+/** The content of the dialog “Embed”: a field for a figure to revise, the kind of figure, and its code. */
+import { css, html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
+import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import { say } from "../../base/text/say.js";
+import type { Embedding } from "../../base/text/snippets.js";
+import { clusterRoot } from "../ui/cluster-root.js";
+import type { Elements } from "../ui/define.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { captionFields, captionStyles } from "./caption-fields.js";
+import { type Draft, STEPS_MAX } from "./draft.js";
+import { Embeddings } from "./embeddings.js";
+import { type Outcome, reopen, revise } from "./revise.js";
+import { KINDS, type Kind, type Project, Work } from "./work.js";
+
+export { reviseFile } from "./revise.js";
+
+/** The most text that a lesson can have. */
+const TEXT_BYTES_MAX = 16_384;
+
+const guarded = new WeakSet<Work>();
+
+/** Makes the browser ask before it leaves a page on which a cluster has text of the author's. */
+function warnBeforeLeaving(cluster: Node, work: Work): void {
+  if (!guarded.has(work)) {
+    guarded.add(work);
+    // The window must not keep a cluster in memory.
+    const [weakCluster, weakWork] = [new WeakRef(cluster), new WeakRef(work)];
+    window.addEventListener("beforeunload", (event) => {
+      if (weakWork.deref()?.isEdited && weakCluster.deref()?.isConnected) {
+        event.preventDefault();
+      }
+    });
+  }
+}
+
+class RaftEmbedding extends Part {
+  /** The run as it was when the dialog was opened, or when it opened a figure. */
+  #shown: { embeddings: Embeddings; project: Project; draft?: Draft } | undefined;
+  #outcome: Outcome | undefined;
+
+  static override styles = [
+    shared,
+    captionStyles,
+    css`
+      [role="radiogroup"] {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.25rem 1rem;
+      }
+      [role="radiogroup"],
+      .revise,
+      .own,
+      details {
+        margin-block-end: 0.75rem;
+      }
+      .revise textarea {
+        display: block;
+        box-sizing: border-box;
+        width: 100%;
+        max-height: 6rem;
+      }
+      .own {
+        display: block;
+      }
+      [role="alert"] {
+        color: var(--_danger);
+        overflow-wrap: anywhere;
+      }
+      details p {
+        margin-block: 0.25rem;
+        overflow-wrap: anywhere;
+      }
+    `,
+  ];
+
+  get #work(): Work {
+    return Work.of(this.controller);
+  }
+
+  override willUpdate(): void {
+    const { controller } = this;
+    const { run } = controller;
+    const work = this.#work;
+    warnBeforeLeaving(clusterRoot(this) ?? this, work);
+    if (run && this.#shown?.project !== work.current) {
+      const project = work.current;
+      this.#shown = { embeddings: new Embeddings(controller, run, project.original), project };
+    }
+    if (run && this.#shown && work.kind === "captions") {
+      this.#shown.draft ??= work.draftFor(run);
+    }
+  }
+
+  override render() {
+    const outcome = this.#outcome;
+    return html`<div class="revise">
+        <textarea aria-label=${words.revise} placeholder=${words.paste_here} spellcheck="false" rows="1"
+          @input=${this.#read}></textarea>
+        <p role="status">${outcome?.isOpen ? outcome.message : nothing}</p>
+        ${outcome && !outcome.isOpen ? html`<p role="alert">${outcome.message}</p>` : nothing}
+      </div>
+      <div role="radiogroup" aria-label=${words.heading}>${KINDS.map((kind) => this.#choice(kind))}</div>
+      ${this.#content()}`;
+  }
+
+  #choice(kind: Kind) {
+    const work = this.#work;
+    const choose = this.#change(() => {
+      work.kind = kind;
+    });
+    return html`<label>
+      <input type="radio" name="kind" .checked=${live(kind === work.kind)} @change=${choose} /> ${words.kinds[kind]}
+    </label>`;
+  }
+
+  #content() {
+    const { kind, earlier } = this.#work;
+    const { embeddings, draft } = this.#shown ?? {};
+    if (kind !== "captions" || !embeddings || !draft) {
+      return this.#code(kind === "moment" ? embeddings?.atMoment() : embeddings?.fromStart());
+    }
+    const embedding = embeddings.withCaptions(draft);
+    const texts = embedding.lesson?.steps.map(({ say = "" }) => say) ?? [];
+    const fits =
+      texts.length > 0 && texts.length <= STEPS_MAX && new Blob(texts).size <= TEXT_BYTES_MAX;
+    const limits = say(words.limits, { steps: STEPS_MAX, bytes: TEXT_BYTES_MAX });
+    return html`${captionFields(draft, () => this.requestUpdate())}
+      ${earlier.map((project) => this.#earlier(project))}
+      ${fits ? this.#code(embedding) : html`<p role="alert">${limits}</p>`}`;
+  }
+
+  #code(embedding: Embedding | undefined) {
+    const original = this.#shown?.project.original;
+    const toggle = this.#change(() => {
+      if (original) {
+        original.keepsContent = !original.keepsContent;
+      }
+    });
+    const own = html`<label class="own">
+      <input type="checkbox" .checked=${live(original?.keepsContent)} @change=${toggle} /> ${words.own_content}
+    </label>`;
+    return html`${original?.content === undefined ? nothing : own}
+      ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding}></raft-snippet>`}`;
+  }
+
+  #earlier(project: Project) {
+    const { title = words.usual_title, texts = [] } = project.draft ?? {};
+    return html`<details>
+      <summary>${say(words.earlier, { title })}</summary>
+      ${texts.map((text) => html`<p dir="auto">${text}</p>`)}
+      <button @click=${this.#change(() => reopen(this.controller, project))}>${words.reopen}</button>
+      <button class="plain" @click=${this.#change(() => this.#work.drop(project))}>${words.drop}</button>
+    </details>`;
+  }
+
+  #change(act: () => void) {
+    return () => {
+      act();
+      this.requestUpdate();
+    };
+  }
+
+  /** A text that can't be read stays in the field, where its author can correct it. */
+  readonly #read = ({ target }: Event) => {
+    const field = target as HTMLTextAreaElement;
+    this.#outcome = field.value.trim() === "" ? undefined : revise(this.controller, field.value);
+    if (this.#outcome?.isOpen) {
+      field.value = "";
+    }
+    this.requestUpdate();
+  };
+}
+
+export const PARTS = { "raft-embedding": RaftEmbedding };
+
+declare global {
+  interface HTMLElementTagNameMap extends Elements<typeof PARTS> {}
+}

@@ -1,0 +1,128 @@
+/** Brings a figure back into the laboratory. */
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import failures from "../../../../src/text/en/failures.json" with { type: "json" };
+import { shownError } from "../../base/text/failures.js";
+import { joined, say } from "../../base/text/say.js";
+import type { WrittenLesson } from "../../base/text/snippets.js";
+import { isLink, openLink } from "../../base/wasm/load.js";
+import type { Controller } from "../../model/core/controller.js";
+import { LAYOUTS } from "../../model/core/state.js";
+import { inCopy } from "../../model/core/world/copies.js";
+import { endOfPlotUs } from "../../model/core/world/plot.js";
+import { RunningWorld } from "../../model/core/world/running-world.js";
+import { choicesIn } from "../ui/embed-choices.js";
+import { aboutRun, paragraphOf } from "./embeddings.js";
+import { lessonIn, recordingOf } from "./given.js";
+import { figureIn, type Pasted, paragraphIn } from "./pasted.js";
+import { type Project, Work } from "./work.js";
+
+export interface Outcome {
+  readonly isOpen: boolean;
+  readonly message: string;
+}
+
+/** Opens the figure in a text. If that fails, the present run and draft stay as they are. */
+export function revise(controller: Controller, text: string): Outcome {
+  try {
+    const pasted = figureIn(text);
+    open(controller, pasted);
+    const { tagCount = 1 } = pasted;
+    const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
+    return { isOpen: true, message: joined("sentences", [words.opened, others]) };
+  } catch (error) {
+    return { isOpen: false, message: say(words.not_opened, { reason: shownError(error) }) };
+  }
+}
+
+export function reviseFile(controller: Controller, text: string): void {
+  const { isOpen, message } = revise(controller, text);
+  controller.say(isOpen ? joined("sentences", [message, words.find_it]) : message);
+}
+
+/** Returns to an earlier draft, and to its run. */
+export function reopen(controller: Controller, project: Project): void {
+  const seen = project.draft?.seen;
+  if (seen && controller.open(seen.recording)) {
+    Work.of(controller).begin(project);
+    pauseAt(controller, seen.nowUs);
+  }
+}
+
+function open(controller: Controller, pasted: Pasted): void {
+  const { attributes, content, hasPicture = false, systems } = pasted;
+  if (/^#?(exercise|learn)\./i.test(pasted.source)) {
+    throw new Error(words.no_run);
+  }
+  const name = /^[\w-]+$/.exec(pasted.source)?.[0];
+  if (name && !controller.state.shipped.some((scenario) => scenario.name === name)) {
+    throw new Error(say(failures.no_such_scenario, { name }));
+  }
+  const lesson = lessonIn(pasted.source);
+  const source = lesson ? runIn(lesson) : pasted.source;
+  const seed = attributes?.seed ? Number(attributes.seed) : undefined;
+  // A failure here reaches only the dialog, and fires no event.
+  RunningWorld.open(controller.platform, source, seed).free("");
+
+  const work = Work.of(controller);
+  controller.open(source, seed);
+  controller.time.finishSeek();
+  const run = controller.session.world();
+  const isAtMoment = !lesson && run.now.at_us > 0;
+  const isPaused =
+    !attributes || "paused" in attributes || (isLink(source) && openLink(source).view?.paused);
+  const isEdited = content !== undefined && !isOurs(content, run, lesson);
+  work.begin({
+    original: {
+      ...pasted,
+      content: isEdited ? content : undefined,
+      keepsContent: isEdited,
+      isLesson: lesson !== undefined,
+      plays: !isPaused,
+      actions: run.openedActions,
+    },
+  });
+  work.kind = lesson ? "captions" : isAtMoment ? "moment" : "start";
+
+  // At the end, the renewed picture has full logs, and a further action displaces no caption.
+  const endUs = lesson
+    ? work.draftFor(run).given?.steps.at(-1)?.endUs
+    : inCopy(
+        run.enter((world) => world.recording()),
+        run.seed,
+        (world) => endOfPlotUs(world, false),
+      );
+  pauseAt(controller, isAtMoment || endUs === undefined ? undefined : endUs + 1);
+  const layout = LAYOUTS.find((name) => name === attributes?.layout);
+  if (layout) {
+    controller.showAs(layout);
+  }
+  const choices = choicesIn(controller);
+  choices.pictured = hasPicture;
+  if (systems?.[0] && !systems.includes(choices.system)) {
+    choices.system = systems[0];
+  }
+}
+
+/** A link is opened as a link, because it also has the layout and the speed. */
+function runIn(lesson: WrittenLesson): string {
+  const { recording, rules = [] } = lesson;
+  return typeof recording === "string" && rules.length === 0
+    ? recording
+    : JSON.stringify(recordingOf(lesson));
+}
+
+/** True if the content is the paragraph that the dialog writes for this figure. */
+function isOurs(content: string, run: RunningWorld, lesson: WrittenLesson | undefined): boolean {
+  const ours = lesson ? paragraphOf(lesson.steps) : aboutRun(run) || controls.embed_absent;
+  const plain = (text: string | undefined) => text?.replace(/\s+/g, " ").trim();
+  return plain(paragraphIn(content)) === plain(ours);
+}
+
+function pauseAt(controller: Controller, us: number | undefined): void {
+  controller.pause();
+  if (us !== undefined) {
+    controller.time.seek({ to: { time_us: us } });
+    controller.time.finishSeek();
+  }
+}

@@ -1,0 +1,165 @@
+/** An author's captions outlast changes to the run. These tests need no browser. */
+import { expect, test } from "@playwright/test";
+import { type Action, readLesson, type Step } from "../../pkg/raftarium.js";
+import { Draft } from "../../src/cluster/captions/draft.js";
+import { givenByLesson } from "../../src/cluster/captions/given.js";
+import { stepsOf } from "../../src/cluster/captions/moments.js";
+import { Work } from "../../src/cluster/captions/work.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { Driver } from "../driver.js";
+import { put } from "../lessons/learner.js";
+import { EVERY_CASE, seeds } from "../wide.js";
+import { CRASH, randomRun } from "./random-run.js";
+
+class Author extends Driver {
+  readonly work = Work.of(this.controller);
+
+  constructor(source: string) {
+    super();
+    this.controller.session.open(source, undefined);
+  }
+
+  get draft(): Draft {
+    return this.work.draftFor(this.controller.session.world());
+  }
+
+  actAt(us: number, action: Action): void {
+    this.controller.time.jumpTo(us);
+    this.controller.attemptQuietly(action);
+  }
+
+  /** Writes into the last row whose key matches. */
+  write(key: RegExp, text: string): void {
+    const { draft } = this;
+    const row = draft.rows.findLast((row) => key.test(row.key));
+    expect(row, String(key)).toBeDefined();
+    draft.write(row as NonNullable<typeof row>, text);
+  }
+}
+
+const stepsIn = ({ rows }: Draft) => stepsOf(rows.filter((row) => row.text && !row.isRemoved));
+const textsIn = (draft: Draft) => stepsIn(draft).map(({ say }) => say);
+const asideIn = ({ setAside }: Draft) => setAside.map(({ text }) => text);
+
+test("the paused moment gets a caption, and the step before it ends there at the latest", () => {
+  const author = new Author('{"seed": 7}');
+  author.actAt(1_000_000, { isolate: { replica: "leader" } });
+  author.actAt(1_000_000, put("1"));
+  author.controller.time.jumpTo(1_040_000);
+  author.write(/^\[.*request/, "It can't commit.");
+  author.write(/^moment/, "It waits.");
+  const steps = stepsIn(author.draft);
+  const index = steps.findIndex(({ say }) => say === "It waits.");
+  expect(steps[index]?.at_us).toBe(1_040_000);
+  expect(steps[index - 1]?.say).toBe("It can't commit.");
+  expect(steps[index - 1]?.at_us).toBeLessThanOrEqual(1_040_000);
+
+  // An action at that moment belongs to the next step.
+  author.actAt(1_040_000, { heal_all: {} });
+  expect(stepsIn(author.draft).slice(index, index + 2)).toMatchObject([
+    { say: "It waits.", at_us: 1_039_999 },
+    { from_us: 1_040_000 },
+  ]);
+});
+
+test("captions after a change are set aside, and return with their run", () => {
+  const author = new Author('{"seed": 7}');
+  author.actAt(1_000_000, put("1"));
+  author.actAt(2_000_000, CRASH);
+  author.write(/^\[.*request/, "Put.");
+  author.write(/^\[.*crash/, "Crash.");
+  author.write(/^end/, "End.");
+  const before = stepsIn(author.draft);
+  author.actAt(1_500_000, put("2"));
+  expect(textsIn(author.draft).filter((text) => before.some(({ say }) => say === text))).toEqual(
+    before.slice(0, 3).map(({ say }) => say),
+  );
+  expect(asideIn(author.draft)).toEqual(["Crash.", "End."]);
+  author.controller.time.seek({ branch: 0, to: { time_us: 2_000_000 } }, { atOnce: true });
+  expect(stepsIn(author.draft)).toEqual(before);
+
+  author.actAt(1_700_000, put("3"));
+  const { draft } = author;
+  draft.drop(draft.setAside[0] as Draft["setAside"][number]);
+  expect(asideIn(draft)).toEqual(["End."]);
+});
+
+test("only another run begins a new draft, and the old text is kept", () => {
+  const author = new Author('{"seed": 7}');
+  const { controller, work } = author;
+  author.actAt(1_000_000, put("1"));
+  author.actAt(2_000_000, CRASH);
+  author.write(/^\[.*request/, "Put.");
+  expect(controller.open("{")).toBe(false);
+  controller.undo();
+  expect(textsIn(author.draft)).toContain("Put.");
+  COMMANDS.restart.run(controller);
+  author.actAt(1_000_000, put("1"));
+  expect(textsIn(author.draft)).not.toContain("Put.");
+  expect(work.earlier.map(({ draft }) => draft?.texts)).toEqual([["Put."]]);
+});
+
+test("a scenario's captions are the first draft, as far as they are true", () => {
+  const author = new Author("failover");
+  const story = readLesson("failover").steps.map(({ say }) => say);
+  expect(textsIn(author.draft)).toEqual(story);
+  // The scenario's leader crashes at 0.6 s.
+  const earlier = stepsIn(author.draft).filter(({ at_us = 0 }) => at_us < 599_000);
+  author.actAt(599_000, { isolate: { replica: 1 } });
+  const kept = textsIn(author.draft).filter((text) => story.includes(text));
+  expect(kept).toEqual(story.slice(0, earlier.length));
+  expect(kept.length).toBeGreaterThan(2);
+  expect(kept.length).toBeLessThan(story.length);
+  expect(asideIn(author.draft)).toEqual([]);
+});
+
+test("a lesson's steps keep their fields, and stay valid around a new one", () => {
+  const steps: Step[] = [
+    { say: "First." },
+    { say: "Leader.", on: "leader_elected", at_us: 5, title: "Won", so: { leaders: 1 } },
+    { say: "Later.", at_us: 900_000, about: ["client"], may: ["crash"] },
+  ];
+  const lesson = { title: "Mine", recording: { scenario: {}, seed: 7 }, steps };
+  const author = new Author(JSON.stringify(lesson));
+  expect(stepsIn(author.draft)).toEqual(steps);
+  author.controller.time.jumpTo(50_000);
+  author.write(/^moment/, "New.");
+  const revised = stepsIn(author.draft);
+  expect(revised.toSpliced(1, 1)).toEqual([steps[0], { ...steps[1], at_us: 50_000 }, steps[2]]);
+  expect(readLesson(JSON.stringify({ ...lesson, steps: revised })).steps[1]?.say).toBe("New.");
+});
+
+test("a random lesson keeps its steps, and a change loses no text", { tag: "@wide" }, () => {
+  for (const seed of seeds(EVERY_CASE ? 300 : 15, 1)) {
+    const { scenario, moves, draw } = randomRun(seed);
+    const author = new Author(JSON.stringify(scenario));
+    for (const [delayUs, action] of moves) {
+      author.actAt(author.view.now_us + delayUs, action);
+    }
+    const run = author.controller.session.world();
+    const lastUs = run.now.at_us;
+    author.controller.time.jumpTo(draw(lastUs + 1));
+    const first = author.draft;
+    for (const [index, row] of first.rows.entries()) {
+      first.write(row, index === 0 || draw(3) > 0 ? `Caption ${index}` : "");
+    }
+    const recording = run.enter((world) => world.recording());
+    const lesson = { title: "Mine", recording, steps: stepsIn(first) };
+
+    author.controller.open(recording);
+    const again = author.controller.session.world();
+    const draft = new Draft(again, givenByLesson(lesson, again));
+    expect(stepsIn(draft), `seed ${seed}`).toEqual(lesson.steps);
+
+    const changeUs = draw(lastUs + 1_000_000);
+    author.actAt(changeUs, put("9"));
+    draft.follow(again);
+    const steps = stepsIn(draft);
+    const texts = [...textsIn(draft), ...asideIn(draft)].filter((it) => it?.startsWith("Caption"));
+    expect(texts, `seed ${seed}`).toEqual(lesson.steps.map(({ say }) => say));
+    const earlier = lesson.steps.filter(({ at_us = 0 }) => at_us < changeUs);
+    expect(steps.slice(0, earlier.length), `seed ${seed}`).toEqual(earlier);
+    expect(() => readLesson(JSON.stringify({ ...lesson, steps })), `seed ${seed}`).not.toThrow();
+    author.controller.session.detach();
+  }
+});

@@ -1,0 +1,185 @@
+/** A figure goes from the dialog “Embed” into a page, and back. */
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "@playwright/test";
+import { filesFor, SYSTEMS, type System, snippet } from "../../src/base/text/snippets.js";
+import { call, expect, goTo, openPage, test, view } from "../cluster.js";
+import { use } from "../menus.mjs";
+import { EVERY_CASE, seeds } from "../wide.js";
+import { randomRun } from "./random-run.js";
+
+const saved = (name: string) =>
+  readFileSync(new URL(`../../../tests/promises/saved/${name}`, import.meta.url), "utf8");
+
+const PIECES = [
+  ...["It's", '"cut"', "&amp;", "&", "<b>is</b>", "</raft-cluster>", "<raft-cluster x>", "'>"],
+  ...["{{ x }}", "{% y %}", "`z`", "*a*", "$1", "\\n", "\n", "\n\n   ", "领导者", "已提交。", "🙂"],
+  ...["<iframe src='a?b'>", "?level=all", '"steps":', "++++", "%23", "#run.1.A"],
+];
+
+async function openDialog(page: Page) {
+  const cluster = await openPage(page);
+  await use(cluster, "Embed");
+  const dialog = cluster.getByRole("dialog", { name: "Embed this run" });
+  const code = dialog.getByLabel("Code");
+  const paste = (text: string) => dialog.getByLabel("A figure to revise").fill(text);
+  return { cluster, dialog, code, paste };
+}
+
+const valuesOf = (fields: Locator) =>
+  fields.evaluateAll((all: HTMLTextAreaElement[]) =>
+    all.filter(({ value, disabled }) => value && !disabled).map(({ value }) => value),
+  );
+
+/** A picture is renewed, so only its presence is compared. */
+const withoutPicture = (code: string) => code.replace(/<svg .*<\/svg>|svg\+xml,[^"]*/, "picture");
+
+test("random captioned runs go from the dialog to the code and back without a loss", {
+  tag: "@wide",
+}, async ({ page }) => {
+  test.slow(EVERY_CASE);
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const fields = dialog.getByLabel(/^Caption/);
+  const systems = Object.keys(SYSTEMS) as System[];
+  for (const seed of seeds(EVERY_CASE ? 26 : 5, 1)) {
+    const { scenario, moves, draw } = randomRun(seed);
+    const text = () => Array.from({ length: 1 + draw(5) }, () => PIECES[draw(PIECES.length)]);
+    await dialog.getByRole("button", { name: "Close" }).click();
+    await cluster.evaluate(
+      ({ controller }: HTMLElementTagNameMap["raft-cluster"], { scenario, moves }) => {
+        controller.open(JSON.stringify(scenario));
+        for (const [delayUs, action] of moves) {
+          controller.time.jumpTo((controller.run?.now.at_us ?? 0) + delayUs);
+          controller.attemptQuietly(action);
+        }
+      },
+      { scenario, moves },
+    );
+    await use(cluster, "Embed");
+    await dialog.getByLabel("With my own captions").check();
+    await dialog.getByLabel("Title").fill(text().join(" "));
+    for (const [index, field] of (await fields.all()).entries()) {
+      await field.fill(index === 0 || draw(3) > 0 ? `${index} ${text().join(" ")}` : "");
+    }
+    const captions = await valuesOf(fields);
+    await dialog.getByRole("combobox").selectOption("html");
+    await dialog.getByLabel("Include a picture").setChecked(seed % 2 === 0);
+
+    // Five seeds go through all systems.
+    for (const system of systems.filter((_, index) => index % 5 === seed % 5)) {
+      await dialog.getByRole("combobox").selectOption(system);
+      const written = await code.inputValue();
+      await paste('<script></script><raft-cluster scenario="failover"></raft-cluster>');
+      await expect(fields).toHaveCount(0);
+      await paste(written);
+      const label = `seed ${seed}, ${system}`;
+      expect(await valuesOf(fields), label).toEqual(captions);
+      expect(withoutPicture(await code.inputValue()), label).toBe(withoutPicture(written));
+      await expect(dialog.getByLabel("Keep my own text"), label).toHaveCount(0);
+    }
+  }
+});
+
+test("a tag keeps what was edited by hand, and a changed run keeps the words", async ({ page }) => {
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const pinned = saved("0.9.1/captions-and-picture.html");
+  await paste(pinned);
+  expect(withoutPicture(await code.inputValue())).toBe(withoutPicture(pinned));
+  await dialog.getByLabel(/^Caption 4/).fill("R2 is gone.");
+  await expect(code).toHaveValue(/<p>.* R2 is gone\. /);
+
+  const content = '<img src="https://example.org/mine.png">\n<p>My <b>own</b> &mdash; text.</p>';
+  const edited = pinned
+    .replace('parts="guide"', 'id="mine" parts="guide" theme="dark"')
+    .replace('"steps"', '"learned":"Logs survive.",\n"steps"')
+    .replace('"from_us":500000', '"title":"A put","about":["client"],"from_us":500000')
+    .replace(/<p>.*<\/p>/, content);
+  await paste(`A <raft-cluster> follows.\n\n${edited}`);
+  expect(withoutPicture(await code.inputValue())).toBe(withoutPicture(edited));
+
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await goTo(cluster, 800_000);
+  await call(cluster, (element) => element.apply({ crash: { replica: 5 } }));
+  await use(cluster, "Embed");
+  await expect(code).toHaveValue(/id="mine".*"learned".*"title":"A put".*R5 crashes.*&mdash;/s);
+  await expect(code).not.toHaveValue(/R2 crashes|477ee9/);
+  expect(await valuesOf(dialog.getByLabel(/^Old caption/))).toEqual([
+    "R2 crashes.",
+    "R3 becomes the leader of term 2.",
+  ]);
+});
+
+test("older code and plain tags open, and a text that can't be read changes nothing", async ({
+  page,
+}) => {
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const plain =
+    '<raft-cluster scenario="failover" level="play" speed="2">\n<p>Mine.</p>\n</raft-cluster>';
+  await paste(plain);
+  await expect(code).toHaveValue(`<div>\n${plain}\n</div>\n`);
+  const link = saved("0.4.0/leader-crash.link")
+    .trim()
+    .replace(/^.*#|^/, "#");
+  await paste(`<iframe src="embed.html?controls=steps${link}" width="800"></iframe>`);
+  await expect(code).toHaveValue(/^<iframe src="embed.html\?controls=steps#run[^"]*" width="800">/);
+  await paste(`See https://example.org/${link}, please.`);
+  await expect(dialog.getByRole("status")).toHaveText("The figure is open.");
+
+  const old = saved("0.9.0/own-captions.html");
+  await dialog.getByRole("combobox").selectOption("mdbook");
+  await paste(old);
+  const stepsIn = (tag: string) => tag.match(/^\{"say".*/gm)?.length;
+  expect(stepsIn(await code.inputValue())).toBe(7);
+  await dialog.getByLabel(/^Caption 1,/).fill("Mine.");
+  const before = [await code.inputValue(), await call(cluster, (it) => it.simulation?.digest())];
+  for (const [text, cause] of [
+    ['<img src="x" onerror="throw 1"><script>throw 2</script> function f() {}', /no tag/],
+    [old.replace("&#39;", "'"), /apostrophe/],
+    [old.slice(0, 200), /ends too early/],
+    [old.replace('"at_us":0', '"at_us":"soon"'), /steps\[0\]\.at_us/],
+    [old.replace("AVoApf", "AVoAp"), /link/],
+    ['<raft-cluster scenario="nothing"></raft-cluster>', /nothing/],
+  ] as const) {
+    await paste(text);
+    await expect(dialog.getByRole("alert")).toHaveText(cause);
+  }
+  expect([await code.inputValue(), await call(cluster, (it) => it.simulation?.digest())]).toEqual(
+    before,
+  );
+});
+
+test("a chapter opens as a file, whether it is chosen or dropped", async ({ page }) => {
+  const cluster = await openPage(page);
+  const chapter = (name: string) => `# Elections\n\nText.\n\n${saved(name)}`;
+  const chooser = page.waitForEvent("filechooser");
+  await use(cluster, "Open file");
+  const buffer = Buffer.from(chapter("0.9.0/own-captions.html"));
+  await (await chooser).setFiles({ name: "chapter.md", mimeType: "text/markdown", buffer });
+  await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(21_000_000);
+
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "chapter.md"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }, chapter("0.9.1/captions-and-picture.html"));
+  await expect.poll(async () => (await view(cluster)).now_us).toBeLessThan(3_000_000);
+  await use(cluster, "Embed");
+  await expect(cluster.getByLabel("Title")).toHaveValue("A leader's last put");
+});
+
+test("a Chinese figure names its language, and loads or names its translation", async ({
+  page,
+}) => {
+  const file = "raftarium.zh-Hans.js";
+  for (const system of Object.keys(SYSTEMS) as System[]) {
+    const code = snippet(system, { link: "#run.1.AA", language: "zh-Hans" });
+    const files = filesFor(system, false, "zh-Hans");
+    expect(code, system).toMatch(/lang(="|=|", ")zh-Hans/);
+    expect(code.includes(file), system).toBe(/raftarium\.js|import "/.test(code));
+    expect(files.includes(file), system).toBe(files.some((name) => !name.endsWith(".zip")));
+  }
+  await page.goto("./?lang=zh-Hans#laboratory");
+  await page.locator("raft-share .opener").click();
+  await page.locator("raft-embed-dialog > button").click();
+  await expect(page.locator("raft-snippet textarea")).toHaveValue(/zh-Hans\.js.* lang="zh-Hans"/s);
+  await expect(page.locator("raft-snippet a[download]").last()).toContainText(file);
+});
