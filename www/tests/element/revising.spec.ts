@@ -36,7 +36,7 @@ const withoutPicture = (code: string) => code.replace(/<svg .*<\/svg>|svg\+xml,[
 test("random captioned runs go from the dialog to the code and back without a loss", {
   tag: "@wide",
 }, async ({ page }) => {
-  test.slow(EVERY_CASE);
+  test.slow();
   const { cluster, dialog, code, paste } = await openDialog(page);
   const fields = dialog.getByLabel(/^Caption/);
   const systems = Object.keys(SYSTEMS) as System[];

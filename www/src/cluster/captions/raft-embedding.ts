@@ -165,9 +165,13 @@ class RaftEmbedding extends Part {
   /** A text that can't be read stays in the field, where its author can correct it. */
   readonly #read = ({ target }: Event) => {
     const field = target as HTMLTextAreaElement;
-    this.#outcome = field.value.trim() === "" ? undefined : revise(this.controller, field.value);
+    if (field.value.trim() !== "") {
+      this.#outcome = revise(this.controller, field.value);
+    }
     if (this.#outcome?.isOpen) {
       field.value = "";
+    } else if (field.value.trim() === "") {
+      this.#outcome = undefined;
     }
     this.requestUpdate();
   };
