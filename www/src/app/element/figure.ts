@@ -13,7 +13,7 @@ import type { StageMode, State } from "../../model/core/state.js";
 import type { Observer } from "../../model/core/store.js";
 import { actionsIn } from "../../model/core/time/action-count.js";
 import { goOn, inCopy } from "../../model/core/world/copies.js";
-import { endOfPlotUs } from "../../model/core/world/plot.js";
+import { endOfPlotUs } from "../../model/core/world/end-of-plot.js";
 import { RunningWorld } from "../../model/core/world/running-world.js";
 import { defaultTheme, type Theme } from "../../picture/canvas/palette.js";
 import { asSvgElement, type Still, themeAt } from "../../picture/canvas/still.js";

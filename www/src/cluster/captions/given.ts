@@ -6,7 +6,7 @@ import { enterCore, openLink } from "../../base/wasm/load.js";
 import type { State } from "../../model/core/state.js";
 import { captionsAt, mayNarrateRecording } from "../../model/core/time/narration.js";
 import { inCopy } from "../../model/core/world/copies.js";
-import { captionTimes } from "../../model/core/world/plot.js";
+import { captionTimes } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import type { GivenStep } from "./moments.js";
 

@@ -9,7 +9,7 @@ import { isLink, openLink } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/core/controller.js";
 import { LAYOUTS } from "../../model/core/state.js";
 import { inCopy } from "../../model/core/world/copies.js";
-import { endOfPlotUs } from "../../model/core/world/plot.js";
+import { endOfPlotUs } from "../../model/core/world/end-of-plot.js";
 import { RunningWorld } from "../../model/core/world/running-world.js";
 import { choicesIn } from "../ui/embed-choices.js";
 import { aboutRun, paragraphOf } from "./embeddings.js";
