@@ -83,7 +83,7 @@ export class Draft {
     const isCaptioned = rows.some(
       (row) => row.key === key || (row.at_us === nowUs && !row.isRemoved && !("from_us" in row)),
     );
-    const shown = isCaptioned ? [] : [{ key, at_us: nowUs, text: "", isRemoved: false }];
+    const shown: Row[] = isCaptioned ? [] : [{ key, at_us: nowUs, text: "", isRemoved: false }];
     // The sort is stable, and the given captions keep their order even if one of them ends earlier.
     return [...rows, ...shown]
       .map((row) => (row.given ? row : this.#beforeLaterAction(row)))
