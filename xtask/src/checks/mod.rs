@@ -102,6 +102,9 @@ pub(crate) fn run(options: &Options) -> Outcome {
         allow_for_another_rust(&mut finished);
     }
     println!("\n{}", counts(&finished));
+    if let Some(cost) = totals::cost() {
+        println!("{cost}");
+    }
     conclusion(&finished, &missing)?;
     if choice.tiers == [Tier::First] {
         println!(

@@ -138,7 +138,7 @@ fn wait_for(command: &mut Command) -> io::Result<ExitStatus> {
 }
 
 /// Returns the processor time of this process and of the descendants that have ended. Only Linux reports it.
-fn processor_seconds() -> Option<u64> {
+pub(super) fn processor_seconds() -> Option<u64> {
     let stat = fs::read_to_string("/proc/self/stat").ok()?;
     // These are the fields utime, stime, cutime and cstime of proc_pid_stat(5), in hundredths of a second.
     let fields = stat.rsplit_once(") ")?.1.split(' ').skip(11).take(4);

@@ -1,4 +1,23 @@
-//! Counts the tests that have passed, from the closing lines of the test runners.
+//! Sums up a run of checks: the tests that have passed, and the processor time.
+
+use std::fs;
+
+use super::single;
+
+/// Returns the processor time of all checks, and the processor's model, without which two runs can't be compared. Only
+/// Linux reports them.
+pub(super) fn cost() -> Option<String> {
+    let seconds = single::processor_seconds()?;
+    let info = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
+    let model = model_in(&info).unwrap_or("an unknown processor");
+    Some(format!("{seconds} s of processor time in all, on {model}"))
+}
+
+fn model_in(cpuinfo: &str) -> Option<&str> {
+    let mut fields = cpuinfo.lines().filter_map(|line| line.split_once(':'));
+    let (_, model) = fields.find(|(name, _)| name.trim() == "model name")?;
+    Some(model.trim())
+}
 
 /// Returns the number of passed tests in the output of `cargo test`, of the wasm tests' runner and of Playwright.
 pub(super) fn passed_tests(output: &str) -> usize {
@@ -16,6 +35,13 @@ fn passed_in_line(line: &str) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_model_is_its_name_and_not_its_number() {
+        let cpuinfo = "processor\t: 0\nmodel\t\t: 85\nmodel name\t: A Chip @ 2.00GHz\n";
+        assert_eq!(model_in(cpuinfo), Some("A Chip @ 2.00GHz"));
+        assert_eq!(model_in("processor\t: 0\n"), None);
+    }
 
     #[test]
     fn only_the_closing_lines_count() {
