@@ -151,7 +151,7 @@ test("no sideways scrolling from 360 to 2560 pixels", async ({ sharedPage: page 
   }
 });
 
-test("stage, transport and form are in sight at 1280 × 800", async ({ page }) => {
+test("stage, transport and form are in sight at 1280 × 800", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   for (const part of ["raft-stage", "raft-transport", "raft-client-form", "raft-side-panel"]) {
     await expect(cluster.locator(part)).toBeInViewport({ ratio: 1 });
@@ -163,7 +163,7 @@ test("stage, transport and form are in sight at 1280 × 800", async ({ page }) =
 test.describe("by touch", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("fingers find targets of 40 pixels", async ({ page }) => {
+  test("fingers find targets of 40 pixels", async ({ sharedPage: page }) => {
     const cluster = await openPage(page);
     await openMenu(cluster, "Scenario:");
     const targets = await cluster

@@ -81,7 +81,7 @@ test("on a phone a tall font does not make the status line scroll", async ({ pag
 });
 
 test("a long status is a tab stop, and keeps the focus when a short one follows", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 300_000);

@@ -201,7 +201,7 @@ test("a link or a host that names the panel shows it, and it covers nothing", as
 });
 
 test("an old link opens its default tab only beside the stage, so a frame does not scroll", async ({
-  page,
+  sharedPage: page,
 }) => {
   const link =
     "#run.1.AUMAvP8CBAUIZmlndXJlLTgGhLKgtgEKAQ0LCgkIBwK-AwTAsS4PDw4EvgMGwLEuCQWTsdKqCxEPAgEFA6CcAQcGBXN0b3J5.220126";

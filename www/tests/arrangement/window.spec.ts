@@ -109,7 +109,7 @@ test("on a desktop, a larger window never has a lower log cell", async ({ page }
   }
 });
 
-test("at 400 %, a lesson scrolls as one page", async ({ page }) => {
+test("at 400 %, a lesson scrolls as one page", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 320, height: 180 });
   const cluster = await openAsVisitor(page, "#learn.lesson-2.1.2");
   await expect(cluster.locator("raft-guide h2")).toBeVisible();

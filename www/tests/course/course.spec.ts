@@ -254,7 +254,7 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
   );
 });
 
-test("a test file and a recording are opened like a scenario", async ({ page }) => {
+test("a test file and a recording are opened like a scenario", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   const open = (name: string, text: string) =>
     cluster.locator("input[type=file]").setInputFiles({

@@ -76,7 +76,9 @@ test("answers to properties, methods and events", async ({ sharedPage: page }) =
   expect(told.selections).toMatchObject([{ inspected: { kind: "replica", id: 2 } }]);
 });
 
-test("a link can be read from `raft-ready` on, at every level of controls", async ({ page }) => {
+test("a link can be read from `raft-ready` on, at every level of controls", async ({
+  sharedPage: page,
+}) => {
   await openPage(page);
   const told = await page.evaluate(async () => {
     const links: unknown[] = [];

@@ -286,7 +286,7 @@ test("the narration of a lost value is read as it plays, and its banner covers n
 });
 
 test("a branch leaves room for “Why?”, and a replica's variables keep off the logs", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=minority-partition");
   await goTo(cluster, 2_000_000);

@@ -337,7 +337,9 @@ test("under steady requests, the headline changes only with the leader", ({ lab 
   expect([...headlines]).toHaveLength(3);
 });
 
-test("a phone shows the opening's sentences, and the keyboard skips them", async ({ page }) => {
+test("a phone shows the opening's sentences, and the keyboard skips them", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize(SIZES.phone);
   const cluster = await openAsVisitor(page);
   await expect(cluster.locator("raft-now .paced")).toBeVisible();

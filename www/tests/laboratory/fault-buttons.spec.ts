@@ -149,7 +149,9 @@ test("“Put” is the stressed button until the first request, also in a new ru
   await expect(stressed).toHaveText([/Play|Pause/]);
 });
 
-test("an embedded cluster and a lesson have no buttons for faults", async ({ page }) => {
+test("an embedded cluster and a lesson have no buttons for faults", async ({
+  sharedPage: page,
+}) => {
   const lesson = await openAsVisitor(page, "#learn.lesson-2.1.2");
   await expect(lesson.locator("raft-guide h2")).toBeVisible();
   await expect(lesson.locator("raft-faults")).toHaveCount(0);

@@ -89,14 +89,14 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   await expect(cluster.getByRole("menuitem", { name: "Drop" })).toBeFocused();
 });
 
-test("a link to the legend opens the help at its symbols", async ({ page }) => {
+test("a link to the legend opens the help at its symbols", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await call(cluster, (it) => it.open(it.simulation?.link({ tab: "legend" }).fragment ?? ""));
   await expect(cluster.getByRole("tab", { selected: true })).toHaveText(["Help", "Symbols"]);
   await expect(cluster.locator("raft-legend")).toContainText("follower");
 });
 
-test("the focus goes to what a line opens", async ({ page }) => {
+test("the focus goes to what a line opens", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   for (const [name, part] of [
     ["comparison", "instrument"],

@@ -199,7 +199,9 @@ test("the menu has the main verbs first, explains the others, and leads to the s
   await expect(menu).toHaveCount(0);
 });
 
-test("on a phone, “Why?” leaves the cluster and the time controls in sight", async ({ page }) => {
+test("on a phone, “Why?” leaves the cluster and the time controls in sight", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
   for (const height of [640, 844]) {

@@ -260,7 +260,9 @@ test("a lost answer is named, and the replay commits the put only once", ({ lab 
   expect(watch(lab).get(`Replay: ${HOPS_OF_PUT[4]}`)).toBeLessThan(3000);
 });
 
-test("one press skips a tour, one replays it, and a setting turns it off", async ({ page }) => {
+test("one press skips a tour, one replays it, and a setting turns it off", async ({
+  sharedPage: page,
+}) => {
   const cluster = await embed(page, "phone");
   const line = cluster.locator("raft-now");
   const stage = await cluster.locator("raft-stage").boundingBox();

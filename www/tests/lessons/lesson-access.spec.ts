@@ -72,7 +72,9 @@ for (const viewport of [
   test.describe(`on a phone of ${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport, hasTouch: true });
 
-    test("every choice of every question is in view, or “More” leads to it", async ({ page }) => {
+    test("every choice of every question is in view, or “More” leads to it", async ({
+      sharedPage: page,
+    }) => {
       expect(QUESTIONS.length).toBeGreaterThan(30);
       expect(await faultsOfQuestions(await openScreen(page, "#learn.lesson-1.1"))).toEqual([]);
     });
@@ -80,7 +82,7 @@ for (const viewport of [
 }
 
 test("on a phone the verdict leaves the choices in view, and axe finds no fault", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const { address, task } = findTask(({ guess }) => guess?.several);
@@ -163,7 +165,7 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
   await expect(replica(cluster, /^R2, crashed/)).toBeFocused();
 });
 
-test("a lesson in another element does not take the focus", async ({ page }) => {
+test("a lesson in another element does not take the focus", async ({ sharedPage: page }) => {
   await openScreen(page, "#learn.lesson-1.1");
   await page.evaluate(() => {
     document.body.innerHTML = '<raft-cluster scenario="lesson-2"></raft-cluster>';

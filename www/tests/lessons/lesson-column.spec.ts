@@ -72,7 +72,9 @@ for (const [part, size] of [
   });
 }
 
-test("on a phone, a solved task keeps its heading and whole lines", async ({ page }) => {
+test("on a phone, a solved task keeps its heading and whole lines", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize(PHONE);
   const cluster = await openScreen(page, "#learn.lesson-1.10");
   await hurry(cluster);
@@ -95,7 +97,7 @@ test("on a phone, nothing covers the controls of two endings", async ({ sharedPa
 });
 
 test("on a small phone, a wrong rule is marked, and nothing fades its verdict", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-5.6");
@@ -121,7 +123,7 @@ test("on a small phone, a long verdict leaves Continue uncovered", async ({ shar
 });
 
 test("on a small phone, the big button leads to the second ending before it leads on", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-5.8.4");
@@ -236,7 +238,9 @@ test("on a small phone, the newest of a hint, a move's result and a shown move i
   await expectInColumn(cluster, cluster.locator(".answer .hint:not(:has(b))"));
 });
 
-test("on a phone, a task's goal stays in view, and Continue in its place", async ({ page }) => {
+test("on a phone, a task's goal stays in view, and Continue in its place", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize(PHONE);
   const cluster = await openScreen(page, "#learn.lesson-8.4");
   await hurry(cluster);

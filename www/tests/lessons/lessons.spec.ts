@@ -209,7 +209,9 @@ test(
   }),
 );
 
-test("an action without a place on the stage is offered as a button", async ({ page }) => {
+test("an action without a place on the stage is offered as a button", async ({
+  sharedPage: page,
+}) => {
   const { address, task } = findTask(
     ({ offers, solution, rule }) => offers.length > 1 && solution.length === 1 && !rule,
   );

@@ -203,7 +203,9 @@ test("punctuation after a link is ignored, and a damaged link is reported and ke
     .toBe(2);
 });
 
-test("another page names a shipped lesson or passes its own as an object", async ({ page }) => {
+test("another page names a shipped lesson or passes its own as an object", async ({
+  sharedPage: page,
+}) => {
   await openPage(page);
   await page.evaluate((lesson) => {
     document.body.innerHTML = `<raft-cluster link="#learn.lesson-3" level="steps"></raft-cluster>

@@ -106,7 +106,7 @@ test("starts paused where less motion is wanted", async ({ page }) => {
   expect((await view(cluster)).now_us).toBe(0);
 });
 
-test("the speed slider goes from 1/100 to 100×", async ({ page }) => {
+test("the speed slider goes from 1/100 to 100×", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   const slider = cluster.getByRole("slider", { name: "Speed" });
   await slider.press("Home");

@@ -173,7 +173,9 @@ test("however near one looks, what was committed has no gaps", async ({ sharedPa
   await expect.poll(committed).toEqual({ wide: true, gaps: 0 });
 });
 
-test("a link from its start draws its terms as far as it has played", async ({ page }) => {
+test("a link from its start draws its terms as far as it has played", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=first-election");
   await goTo(cluster, 900_000);
   await goToEvent(cluster, 0);
@@ -258,7 +260,7 @@ test("what flashes up stays while paused, and comes back with its moment", async
   expect(await pixels()).toBe(before);
 });
 
-test("on a phone nothing is wider than the screen", async ({ page }) => {
+test("on a phone nothing is wider than the screen", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openPage(page);
   await fork(cluster);
