@@ -2,6 +2,7 @@
  * A summary of the cluster's state in one or two sentences: which replica leads, and what prevents
  * writes from committing.
  */
+
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
 import type {
@@ -12,9 +13,9 @@ import type {
   View,
 } from "../../../pkg/raftarium.js";
 import { configurationOf, halvesOf } from "../wasm/membership.js";
+import { reachesMajority } from "../wasm/reach.js";
 import { datum, duration, listed, replicaName, replicaNames } from "./names.js";
 import { counted, joined, say } from "./say.js";
-import { reachesMajority } from "./waiting.js";
 
 export interface Situation {
   /** The sentence that says which replicas lead, if any. */

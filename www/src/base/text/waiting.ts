@@ -1,6 +1,7 @@
 /** Finds out why a client's request has no answer yet. */
-import type { ClientView, ReplicaView, View } from "../../../pkg/raftarium.js";
-import { halvesOf } from "../wasm/membership.js";
+
+import type { ClientView, View } from "../../../pkg/raftarium.js";
+import { reachesMajority } from "../wasm/reach.js";
 
 /** The reason why a request waits. Each name is also the key of a sentence. */
 export type Obstacle =
@@ -39,19 +40,4 @@ export function obstacleOf(view: View, client: ClientView, playing: boolean): Ob
     return "asked_is_down";
   }
   return asked?.role === "leader" && !reachesMajority(view, asked) ? "asked_is_cut_off" : undefined;
-}
-
-/** True if a replica can exchange messages with a majority of running voters. */
-export function reachesMajority(view: View, { id, membership }: ReplicaView): boolean {
-  const blocked = new Set(
-    [...view.cuts, ...view.clogs].flatMap(({ from, to }) =>
-      from === id ? to : to === id ? from : [],
-    ),
-  );
-  const reached = view.replicas.filter(
-    (other) => other.status === "running" && !blocked.has(other.id),
-  );
-  return halvesOf(membership).every(
-    ({ voters, needed }) => reached.filter((other) => voters.includes(other.id)).length >= needed,
-  );
 }

@@ -32,6 +32,10 @@ export function talliesOf(membership: MembershipView, ids: readonly number[]) {
   }));
 }
 
+export function isMajority(tallies: readonly { count: number; needed: number }[]): boolean {
+  return tallies.every(({ count, needed }) => count >= needed);
+}
+
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }

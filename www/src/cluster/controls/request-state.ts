@@ -1,4 +1,5 @@
 /** Describes the user's requests, while they wait and once they are answered. */
+
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/form.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
@@ -7,11 +8,12 @@ import { noticeText } from "../../base/text/events/notices.js";
 import { answerText, datum, operationText, replicaName } from "../../base/text/names.js";
 import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
+import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { hasCommitted } from "../../model/core/direct-answers.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
-import { copiesOf, isMajority } from "../../model/core/tour/hops.js";
+import { copiesOf } from "../../model/core/tour/hops.js";
 import { isGenerated } from "../../model/core/tour/line.js";
 import { copiesText, weakest } from "../../model/core/tour/sentences.js";
 import { directPutIn } from "../../model/core/world/details.js";

@@ -1,15 +1,16 @@
 /** Every way to send a request. Those to a chosen replica consist of ordinary actions, so links and files replay them. */
+
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Answer, Operation, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
 import { shownError } from "../../base/text/failures.js";
 import { answerText, operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import { reachesMajority } from "../../base/text/waiting.js";
 import { errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { reachesMajority } from "../../base/wasm/reach.js";
 import type { By } from "./activity.js";
 import type { Uses } from "./modules.js";
 import { RAFTSCOPE } from "./state.js";

@@ -1,7 +1,8 @@
 /** Finds the two things that a log's entries do not show: the skipped repeats, and a leader's search for a match. */
+
 import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import { areLinked } from "../../base/wasm/reach.js";
 import { hasBug } from "../../base/wasm/rules.js";
-import { areLinked } from "../core/tour/facts.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 
 /** Returns the applied entries of a short log that repeat an earlier request, and so had no effect (§8). */

@@ -1,7 +1,8 @@
 /** Finds the replicas that lack a majority because of cut links. */
+
 import type { View } from "../../../pkg/raftarium.js";
-import { reachesMajority } from "../../base/text/waiting.js";
 import { configurationOf, standingIn, talliesOf } from "../../base/wasm/membership.js";
+import { reachesMajority } from "../../base/wasm/reach.js";
 import { islandsOf } from "../../picture/paint/world/partitions.js";
 import type { Shortfall } from "../../picture/scene/scene.js";
 import type { DetailCache } from "../core/world/detail-cache.js";

@@ -1,22 +1,19 @@
 /** Reports elections: whose timer runs out, the votes and refusals, the winner, and who steps down. */
+
 import type { Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
 import { tagOf } from "../../../base/wasm/match.js";
-import { moreUpToDate, talliesOf } from "../../../base/wasm/membership.js";
+import { isMajority, talliesOf } from "../../../base/wasm/membership.js";
+import { canSend, canWin, isCampaigning, isOutsider, isViable } from "../../../base/wasm/reach.js";
 import {
-  areLinked,
   type Campaign,
   type CampaignCause,
   type Change,
-  canSend,
   type ElectionFact,
   examplesIn,
-  isOutsider,
-  isViable,
   leadersIn,
   Mentions,
   type MessageInFlight,
 } from "./facts.js";
-import { isMajority } from "./hops.js";
 
 export class Elections {
   followedMessages: readonly MessageInFlight[] = [];
@@ -327,18 +324,6 @@ function isDisrupted({ before, view }: Change): boolean {
       .filter((it) => isCampaigning(it) && it.term > leader.term)
       .some(({ id }) => isViable(view, id) && !isViable(before, id))
   );
-}
-
-export function isCampaigning({ role }: ReplicaView): boolean {
-  return role === "candidate" || role === "pre_candidate";
-}
-
-/** True if a replica reaches a majority whose logs are no more up to date than its own (§5.4.1). */
-export function canWin(view: View, replica: ReplicaView): boolean {
-  const voters = view.replicas
-    .filter((it) => areLinked(view, replica.id, it.id) && moreUpToDate(replica, it) === replica)
-    .map(({ id }) => id);
-  return isViable(view, replica.id) && isMajority(talliesOf(replica.membership, voters));
 }
 
 function hasWinner({ role, term }: ReplicaView, view: View): boolean {

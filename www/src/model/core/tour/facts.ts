@@ -1,4 +1,5 @@
 /** The facts that a tour can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
+
 import type {
   Action,
   MembershipView,
@@ -10,9 +11,7 @@ import type {
   View,
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
-import { reachesMajority } from "../../../base/text/waiting.js";
 import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
-import { configurationOf, standingIn } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Hop } from "./hops.js";
 
@@ -151,33 +150,6 @@ export function leadersIn({ replicas }: View): ReplicaView[] {
   return replicas
     .filter(({ role, status }) => role === "leader" && status === "running")
     .sort((one, other) => other.term - one.term);
-}
-
-/** True if a replica runs and reaches a majority, so that it could win an election or commit an entry. */
-export function isViable(view: View, id: number | undefined): boolean {
-  const replica = view.replicas[(id ?? 0) - 1];
-  return (
-    replica?.status === "running" && !isOutsider(view, replica.id) && reachesMajority(view, replica)
-  );
-}
-
-/** True if two replicas run, and messages pass between them in both directions. */
-export function areLinked(view: View, one: number, other: number): boolean {
-  return (
-    [one, other].every((id) => view.replicas[id - 1]?.status === "running") &&
-    canSend(view, one, other) &&
-    canSend(view, other, one)
-  );
-}
-
-/** True if the link is neither cut nor clogged in this direction. */
-export function canSend({ cuts, clogs }: View, sender: number, receiver: number): boolean {
-  return ![...cuts, ...clogs].some(({ from, to }) => from === sender && to === receiver);
-}
-
-/** True if a replica is no member. One that was removed may not know it, and start elections that the others ignore. */
-export function isOutsider(view: View, id: number): boolean {
-  return id !== view.leader && standingIn(configurationOf(view), id) === "outsider";
 }
 
 /** Returns the times at which the election timers will run out. */

@@ -1,16 +1,17 @@
 /** Reports faults, elections, repairs and changes of members, whatever has caused them. */
+
 import type { Action, Notice, TraceEvent, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
+import { isCampaigning, isViable } from "../../../base/wasm/reach.js";
 import type { RunningWorld } from "../world/running-world.js";
-import { contenderIn, Elections, isCampaigning } from "./elections.js";
+import { contenderIn, Elections } from "./elections.js";
 import {
   type Availability,
   awaitsFirstElection,
   type Change,
   examplesIn,
   type Fact,
-  isViable,
   Mentions,
   type MessageInFlight,
   type Reporter,

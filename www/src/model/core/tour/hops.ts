@@ -1,4 +1,5 @@
 /** Reads from a cluster how far one request has come. It changes nothing, and makes no sentences. */
+
 import type {
   ClientView,
   CommandView,
@@ -8,9 +9,10 @@ import type {
   Simulation,
   View,
 } from "../../../../pkg/raftarium.js";
-import { talliesOf } from "../../../base/wasm/membership.js";
+import { isMajority, talliesOf } from "../../../base/wasm/membership.js";
+import { areLinked, isViable } from "../../../base/wasm/reach.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import { areLinked, isViable, leadersIn, type MessageInFlight } from "./facts.js";
+import { leadersIn, type MessageInFlight } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
 const ENTRIES_BACK = 64;
@@ -79,10 +81,6 @@ export function copiesAt(world: Simulation, leader: ReplicaView, index: number):
 /** A view omits idle clients outside the workload, so an ID is not a position. */
 export function clientIn({ clients }: View, client: number): ClientView | undefined {
   return clients.find(({ id }) => id === client);
-}
-
-export function isMajority(tallies: readonly Tally[]): boolean {
-  return tallies.every(({ count, needed }) => count >= needed);
 }
 
 /** Follows one request. Call `locate` at least whenever one of its messages has arrived. */

@@ -2,12 +2,14 @@
  * The flow of a tour through the live run. It reads everything from the run itself, so an action is explained in the
  * same way whether it is new, comes from a link, or is played again after a seek.
  */
+
 import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
+import { isViable } from "../../../base/wasm/reach.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
@@ -15,7 +17,7 @@ import { captionsAt } from "../time/narration.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
-import { type Fact, isViable, type Reporter } from "./facts.js";
+import type { Fact, Reporter } from "./facts.js";
 import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
 import { Hurry } from "./hurry.js";

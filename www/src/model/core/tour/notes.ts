@@ -1,11 +1,10 @@
 /** Finds the things that the picture shows again and again, and that need an explanation only once in a run. */
+
 import type { ReplicaView, Simulation, View } from "../../../../pkg/raftarium.js";
+import { areLinked, isOutsider, isViable } from "../../../base/wasm/reach.js";
 import {
-  areLinked,
   type Change,
   type Fact,
-  isOutsider,
-  isViable,
   leadersIn,
   type MessageInFlight,
   type Note,

@@ -1,10 +1,10 @@
 /** Reads from a prepared run where its next caption or action is, and where it ends. */
+
 import type { StoryEvent, StoryStep, View } from "../../../../pkg/raftarium.js";
+import { canWin, isViable } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import type { Quiet } from "../world/quiet.js";
 import type { RunningWorld } from "../world/running-world.js";
-import { canWin } from "./elections.js";
-import { isViable } from "./facts.js";
 
 /** The last caption covers this much virtual time, in which the followers learn of a commit. */
 const LAST_CAPTION_US = 200_000;

@@ -1,14 +1,14 @@
 /** Reports how logs are repaired: which entries are replaced, and who catches up after a restart or a healed link. */
+
 import type { Action, Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
 import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
+import { areLinked, isOutsider } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import {
-  areLinked,
   type Change,
   examplesIn,
   type FaultFact,
-  isOutsider,
   leadersIn,
   Mentions,
   type MessageInFlight,

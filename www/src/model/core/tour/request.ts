@@ -1,11 +1,12 @@
 /** Reports one request until its answer: its hops, its waits, its retries, and the entries that repeat it. */
+
 import type { CommandView, RequestView, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
+import { isViable } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import { USUAL_LATENCY_US } from "../speed.js";
 import {
   type Change,
-  isViable,
   leadersIn,
   Mentions,
   type MessageInFlight,

@@ -1,4 +1,5 @@
 /** Makes the sentence for each fact of a tour. */
+
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Notice } from "../../../../pkg/raftarium.js";
 import { actionText } from "../../../base/text/actions.js";
@@ -15,10 +16,9 @@ import {
 import { partsOf } from "../../../base/text/reading.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
-import { isJoint } from "../../../base/wasm/membership.js";
+import { isJoint, isMajority } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Availability, ElectionFact, Fact, RequestFact } from "./facts.js";
-import { isMajority } from "./hops.js";
 
 /** A line has room for this many faults. */
 const FAULTS_MAX = 3;

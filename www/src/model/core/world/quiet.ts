@@ -2,13 +2,14 @@
  * Recognises a run in which only heartbeats occur. The narrator hurries through such time, a figure ends in it,
  * and it gets fewer frames.
  */
+
 import type { Notice, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
+import { canWin, isCampaigning } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import type { Frame } from "../session.js";
 import { isFollowable } from "../speed.js";
-import { canWin, isCampaigning } from "../tour/elections.js";
 
 /** The wall time after which the flashes of a change have faded. */
 const SETTLED_MS = 2500;
