@@ -4,7 +4,7 @@ import stage from "../../../src/text/en/stage.json" with { type: "json" };
 import type { Action, Scenario } from "../../pkg/raftarium.js";
 import { say } from "../../src/base/text/say.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { pictureFor } from "../../src/model/describe/tour-picture.js";
+import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { gapBetween } from "../../src/picture/paint/layout.js";
 import { planStage } from "../../src/picture/paint/layouts/plan.js";

@@ -110,7 +110,7 @@ test("the first put repeats at most 250 moments, and takes no longer for that", 
   lab.goTo(1_000_000);
   COMMANDS.play.run(controller);
   lab.submit(PUT);
-  const frames = screen.pass(60, () => !controller.tour.pacer);
+  const frames = screen.pass(60, () => !controller.narrator.queue);
   const repeated = frames.filter(({ nowUs }, at) => nowUs === frames[at - 1]?.nowUs);
   expect(repeated.length).toBeLessThanOrEqual(250);
   expect(repeated.length).toBeLessThan(frames.length / 5);
@@ -120,7 +120,7 @@ test("the first put repeats at most 250 moments, and takes no longer for that", 
 test("a cluster gets no frame while it is paused, at rest or hidden", ({ lab }) => {
   const { controller } = lab;
   const screen = new Screen(lab);
-  controller.tour.room = { line: "reserved", ends: true };
+  controller.narrator.room = { line: "reserved", ends: true };
   lab.open("failover");
   screen.pass(1);
   expect(screen.pass(5), "paused").toHaveLength(0);

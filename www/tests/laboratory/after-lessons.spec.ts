@@ -1,7 +1,7 @@
 /** A lesson's timers and script never surprise the visitor of the laboratory. */
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import { call, expect, view } from "../cluster.js";
 import { withLearner } from "../lessons/learner.js";
@@ -56,7 +56,7 @@ test("the laboratory starts healthy, and both it and the lesson stay as the read
 test("after a crash by hand, the line below the stage shows the latest event", ({ lab }) => {
   lab.controller.showPanel();
   lab.choose(lab.elect(), "Crash");
-  expect(textIn(lab.render(RaftNow, { tabbed: true }))).toBe("R2 crashes.");
+  expect(textIn(lab.render(RaftNarratorLine, { tabbed: true }))).toBe("R2 crashes.");
 });
 
 test(
@@ -87,7 +87,7 @@ test("slow timers are announced for as long as they are slow, however the run wa
 test("a narration says that it overwrites the user's value, before and after it does", async ({
   lab,
 }) => {
-  const line = () => textIn(lab.render(RaftNow, { tabbed: true }));
+  const line = () => textIn(lab.render(RaftNarratorLine, { tabbed: true }));
   lab.open("agreement", 300_000);
   lab.controller.showPanel();
   await lab.send({ put: { key: "y", value: "42" } });

@@ -1,9 +1,9 @@
 /** Captions replace the narrator's words, and nothing else. */
 import { COMMANDS } from "../../src/model/core/commands.js";
+import { marksIn } from "../../src/model/core/narrator/kinds.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { captionsAt } from "../../src/model/core/time/narration.js";
-import { marksIn } from "../../src/model/core/tour/kinds.js";
-import { pictureFor } from "../../src/model/describe/tour-picture.js";
+import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
 
@@ -25,7 +25,7 @@ function watch(lab: Laboratory, see: () => void = () => undefined): number {
   const { controller } = lab;
   const { length } = captionsAt(controller.state, 0);
   const isOver = () =>
-    lab.simulation.story().length === length && controller.tour.pacer?.isRead !== false;
+    lab.simulation.story().length === length && controller.narrator.queue?.isRead !== false;
   let frames = 0;
   for (; frames === 0 || !isOver(); frames += 1) {
     if (frames > 3000 || (!controller.playing && !controller.halted)) {
@@ -57,7 +57,7 @@ test("no built-in scenario flashes a line, or lets its reader wait", ({ lab }) =
     let longestMs = 0;
     watch(lab, () => {
       const { line, harm } = controller.state;
-      const { pacer } = controller.tour;
+      const { queue } = controller.narrator;
       // The title stands until the first caption.
       const hasBegun = lines.length > 0 || line?.kind === "caption";
       if (!line || !hasBegun || harm) {
@@ -67,10 +67,10 @@ test("no built-in scenario flashes a line, or lets its reader wait", ({ lab }) =
         lines.push({ text: line.text, kind: line.kind, ms: 0, slowMs: 0 });
       }
       const last = lines[lines.length - 1] as (typeof lines)[number];
-      const follows = Boolean(pacer?.followedMessages.length);
+      const follows = Boolean(queue?.followedMessages.length);
       last.ms += FRAME_MS;
-      last.slowMs += pacer?.isRead && follows ? FRAME_MS : 0;
-      waitMs = pacer?.isRead === false || follows ? 0 : waitMs + FRAME_MS;
+      last.slowMs += queue?.isRead && follows ? FRAME_MS : 0;
+      waitMs = queue?.isRead === false || follows ? 0 : waitMs + FRAME_MS;
       longestMs = Math.max(longestMs, waitMs);
     });
     const faulty = lines.filter(
@@ -127,7 +127,7 @@ test("a caption marks the replicas that it names, in any language", ({ lab }) =>
   const marked = () => [1, 2, 3].filter((id) => picture(lab)?.look.marks?.names(id));
   lab.drawFrame();
   expect(marked()).toEqual([2, 3]);
-  lab.controller.tour.on("skip");
+  lab.controller.narrator.on("skip");
   lab.drawFrame();
   expect(marked()).toEqual([2, 3]);
 });
@@ -153,7 +153,7 @@ test("a caption is divided only if it does not fit, and then no more than it mus
     .join(" ");
   const partsWithin = (letters: number) => {
     const texts = new Map<unknown, number>();
-    lab.controller.tour.room = { line: "reserved", fits: ({ length }) => length <= letters };
+    lab.controller.narrator.room = { line: "reserved", fits: ({ length }) => length <= letters };
     play(lab, { replicas: 3, story: [{ say }] });
     watch(lab, () => texts.set(lab.controller.state.line?.fact, 0));
     return [...texts.keys()].filter(Boolean).length;
@@ -175,7 +175,7 @@ test("the hurry to the next caption outlasts “Skip”, but no script's action 
   play(lab, source);
   const reading = watch(lab);
   play(lab, source);
-  controller.tour.on("skip");
+  controller.narrator.on("skip");
   expect(watch(lab)).toBeLessThan(Math.min(reading, 3));
   play(lab, source);
   controller.speed = 0.5;
@@ -193,7 +193,7 @@ test("a caption whose event never occurs does not hurry the run for ever", ({ la
 
 test("a figure ends on its last caption, within five seconds of its being read", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = FIGURE;
+  controller.narrator.room = FIGURE;
   for (const name of ["split-vote", "failover"]) {
     play(lab, name);
     let last: string | undefined;

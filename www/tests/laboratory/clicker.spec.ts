@@ -1,11 +1,11 @@
 /** “Step forward” and “Step back” while the narrator is on. */
 import type { Action } from "../../pkg/raftarium.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
+import type { Fact } from "../../src/model/core/narrator/facts.js";
+import { notesAfter } from "../../src/model/core/narrator/notes.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import type { Fact } from "../../src/model/core/tour/facts.js";
-import { notesAfter } from "../../src/model/core/tour/notes.js";
-import { pictureFor } from "../../src/model/describe/tour-picture.js";
+import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { expect } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { textsIn } from "../rendered.js";
@@ -57,7 +57,7 @@ test("a failover takes a press for each sentence, also after “Skip”", ({ lab
     begin(lab);
     lab.apply(CRASH);
     if (skips) {
-      lab.controller.tour.on("skip");
+      lab.controller.narrator.on("skip");
       lab.playUntil(() => lab.view.now_us > 1_010_000);
     }
     expect(pressUntil(lab, "elected")).toEqual(["campaign", "vote", "elected"]);
@@ -132,7 +132,7 @@ test("a stepped figure ends like a played one, and a script's request is then an
   lab,
 }) => {
   const { controller } = lab;
-  controller.tour.room = { line: "reserved", ends: true };
+  controller.narrator.room = { line: "reserved", ends: true };
   const actions = [{ at_us: 500_000, do: CRASH }];
   for (const source of ["failover", { seed: 1, replicas: 5, actions }]) {
     controller.pace.speed = FIRST_SPEED;
@@ -145,7 +145,7 @@ test("a stepped figure ends like a played one, and a script's request is then an
     const end = () => [
       lab.digest,
       controller.state.line?.text,
-      textsIn(lab.render(RaftNow), "button"),
+      textsIn(lab.render(RaftNarratorLine), "button"),
     ];
     const first = end();
     expect(first.slice(1)).toEqual([last, ["Start again"]]);
@@ -177,7 +177,7 @@ test("“Play”, “Skip” and a script's request end a press, and the run goe
   const { controller } = lab;
   const enders = [
     () => controller.play(),
-    () => controller.tour.on("skip"),
+    () => controller.narrator.on("skip"),
     () => controller.ask(PUT),
   ];
   for (const end of enders) {
@@ -208,7 +208,7 @@ test("presses reach the halt at a harm, also again after a step back", ({ lab })
 
 test("presses reach the halt of a figure that a bug keeps from electing a leader", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = { line: "reserved", ends: true };
+  controller.narrator.room = { line: "reserved", ends: true };
   begin(lab, "pre-vote-resets-timer", 0);
   lab.open({ ...lab.simulation.scenario(), story: "" });
   for (let left = 20; left > 0 && !controller.halted; left -= 1) {
@@ -242,14 +242,14 @@ test("a press after the halt at a stale read closes its message, and wakes the n
 
 test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) => {
   begin(lab);
-  lab.controller.tour.room = undefined;
+  lab.controller.narrator.room = undefined;
   lab.submit(PUT);
   lab.playUntil(() => lab.view.replicas.every(({ log }) => log.last_index === 2));
   lab.goTo(1_100_000);
   lab.apply({ isolate: { replica: 4 } });
   const cut = lab.view.events;
   lab.goTo(5_000_000);
-  lab.controller.tour.room = { line: "reserved" };
+  lab.controller.narrator.room = { line: "reserved" };
   expect(pressBack(lab)).toBe(cut);
   const lengths = [1, 2, 3, 4, 5].map(() => {
     pressBack(lab);
@@ -371,10 +371,10 @@ function listen(lab: Laboratory, trail: () => string): string[] {
 
 /** True if a waiting sentence or a new note would follow the shown sentence at once. */
 function hasMoreToSay({ controller, simulation, view }: Laboratory): boolean {
-  const { pacer } = controller.tour;
+  const { queue } = controller.narrator;
   const told = controller.state.told?.map(({ fact }) => fact.kind);
-  const notes = pacer?.fact && !pacer.isRead ? notesAfter(pacer.fact, simulation, view) : [];
-  return pacer?.hasWaitingFacts || notes.some(({ kind }) => !told?.includes(kind));
+  const notes = queue?.fact && !queue.isRead ? notesAfter(queue.fact, simulation, view) : [];
+  return queue?.hasWaitingFacts || notes.some(({ kind }) => !told?.includes(kind));
 }
 
 test("stepping gets the same sentences as playing, by hand and from the link", {
@@ -387,7 +387,7 @@ test("stepping gets the same sentences as playing, by hand and from the link", {
   const hasEvents = () => lab.simulation.dueAt() !== undefined;
   const stepTo = (us: number) => {
     const isEarly = () => lab.simulation.nowUs < us && hasEvents();
-    while (isEarly() || controller.tour.pacer?.isUpToDate === false) {
+    while (isEarly() || controller.narrator.queue?.isUpToDate === false) {
       press(lab);
     }
   };
@@ -434,7 +434,7 @@ test("stepping gets the same sentences as playing, by hand and from the link", {
     controller.open(link);
     COMMANDS.watchFromStart.run(controller);
     texts.length = 0;
-    while (lab.simulation.nowUs < endUs || controller.tour.pacer?.isRead === false) {
+    while (lab.simulation.nowUs < endUs || controller.narrator.queue?.isRead === false) {
       lab.drawFrame();
     }
     expect(texts.slice(0, byHand.length), `played, ${trail}`).toEqual(byHand);

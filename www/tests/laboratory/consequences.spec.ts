@@ -3,7 +3,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import { partsOf, readingMs } from "../../src/base/text/reading.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { button, SIZES } from "../arrangement/embed.js";
@@ -45,7 +45,7 @@ test("a text needs a quarter of a second for a word, and is divided only between
 });
 
 test("a narrow line shows every caption, in parts", ({ lab }) => {
-  lab.controller.tour.room = { line: "reserved", fits: () => false };
+  lab.controller.narrator.room = { line: "reserved", fits: () => false };
   begin(lab, "split-vote", 0);
   lab.controller.pace.speed = 1 / 2;
   const texts = read(lab).map(({ text }) => text);
@@ -84,7 +84,7 @@ test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" },
 
 test("“Skip” and “Pause” do not wait for the captions before a halt", ({ lab }) => {
   const { controller } = lab;
-  for (const press of [() => controller.tour.on("skip"), () => controller.pause()]) {
+  for (const press of [() => controller.narrator.on("skip"), () => controller.pause()]) {
     begin(lab, "ignores-older-log", 910_000);
     for (let left = 3; left > 0 && !lab.view.violation; left -= 1) {
       read(lab, "caption");
@@ -158,7 +158,7 @@ test("the account ends although no replica runs", ({ lab }) => {
     lab.controller.apply({ crash: { replica: id } });
   }
   expect(kinds(read(lab))).toBe("fault");
-  expect(lab.controller.tour.pacer).toBeUndefined();
+  expect(lab.controller.narrator.queue).toBeUndefined();
 });
 
 test("a split vote tells one of its many equal refusals", ({ lab }) => {
@@ -197,7 +197,7 @@ test("elections that only an outdated replica could win are given up", ({ lab })
   lab.apply({ cut: { from: 4, to: 5, both: true } });
   lab.controller.apply({ restart: { replica: 1 } });
   expect(read(lab).at(-1)?.fact).toMatchObject({ availability: { kind: "futile" } });
-  expect(lab.controller.tour.pacer).toBeUndefined();
+  expect(lab.controller.narrator.queue).toBeUndefined();
 });
 
 test("a put is followed through its leader's crash, and can be read again", ({ lab }) => {
@@ -255,7 +255,7 @@ test("a fault without consequences has one sentence, and hopeless elections have
   lab,
 }) => {
   begin(lab);
-  const line = () => textsIn(lab.render(RaftNow, { tabbed: true }), "p.narration").join();
+  const line = () => textsIn(lab.render(RaftNarratorLine, { tabbed: true }), "p.narration").join();
   lab.controller.showPanel();
   expect(after(lab, { crash: { replica: 4 } })).toBe("fault");
   expect(line()).toContain("no election is needed");
@@ -298,7 +298,7 @@ test("a removed replica's elections are no consequence of a fault", ({ lab }) =>
   expect(lab.view.replicas[3]?.role).toBe("candidate");
   lab.controller.apply({ crash: { replica: 5 } });
   lab.controller.play();
-  lab.playUntil(() => !lab.controller.tour.pacer);
+  lab.playUntil(() => !lab.controller.narrator.queue);
   expect(lab.controller.state.told).toMatchObject([
     { fact: { kind: "configuration" } },
     { fact: { availability: { kind: "keeps_majority" } } },

@@ -2,7 +2,7 @@
 import { duration, seconds } from "../../src/base/text/names.js";
 import { situationOf } from "../../src/base/text/situation.js";
 import { RaftStore } from "../../src/cluster/stage/menu/raft-store.js";
-import { chooseTours, wantsTours } from "../../src/cluster/ui/tour-setting.js";
+import { chooseNarrator, wantsTours } from "../../src/cluster/ui/narrator-setting.js";
 import type { Flow } from "../../src/model/core/pace.js";
 import { StatusLine } from "../../src/model/core/status.js";
 import { expect } from "../cluster.js";
@@ -49,7 +49,7 @@ test("the events and the table of keys are those of a replay's moment, until a s
     expect(lab.journal).toContain("R4 crashes");
     const table = () => textIn(lab.render(RaftStore, { replica: 2 }));
     const liveTable = table();
-    controller.tour.startReplay();
+    controller.narrator.startReplay();
     lab.drawFrame();
     expect(lab.journal).not.toContain("R4 crashes");
     expect(table()).not.toBe(liveTable);
@@ -127,11 +127,11 @@ test("a leader behind clogged links reaches no majority, as behind cut ones", ({
   expect(more).toBe(situationOf({ ...lab.view, cuts: links }).more);
 });
 
-test("outside our site, the choice of tours touches no storage", () => {
+test("outside our site, the narrator's switch touches no storage", () => {
   let uses = 0;
   Object.defineProperty(globalThis, "localStorage", { get: () => uses++, configurable: true });
   const choices = [false, true].map((wanted) => {
-    chooseTours(wanted);
+    chooseNarrator(wanted);
     return wantsTours();
   });
   Reflect.deleteProperty(globalThis, "localStorage");

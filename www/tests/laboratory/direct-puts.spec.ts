@@ -107,5 +107,5 @@ test("a link of version 0.8.0 keeps its requests at chosen replicas, and fixes n
   lab.drawFrame();
   expect(lab.digest).toBe("abcb258230a115dc");
   expect(lab.answer).toBe("Answer: x = 7");
-  expect(lab.controller.tour.isOn).toBe(true);
+  expect(lab.controller.narrator.isOn).toBe(true);
 });

@@ -128,7 +128,7 @@ export const test = base.extend<{ lab: Laboratory }>({
     const lab = new Laboratory();
     lab.controller.session.open(FIRST_SCENARIO, undefined);
     lab.controller.pace.speed = 1;
-    lab.controller.tour.room = { line: "reserved" };
+    lab.controller.narrator.room = { line: "reserved" };
     await use(lab);
     lab.controller.session.detach();
   },

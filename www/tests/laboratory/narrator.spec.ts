@@ -55,7 +55,7 @@ function sentencesUntil(lab: Laboratory, us: number, trail: string): string[] {
   const { controller } = lab;
   const texts: string[] = [];
   pressPlay(lab);
-  while (lab.simulation.nowUs < us || controller.tour.pacer?.isRead === false) {
+  while (lab.simulation.nowUs < us || controller.narrator.queue?.isRead === false) {
     const before = controller.state.line;
     lab.drawFrame();
     const { line, playing } = controller.state;
@@ -140,7 +140,7 @@ const BEFORE_A_FAULT: [string, boolean, (lab: Laboratory) => unknown][] = [
     true,
     ({ controller }) => Object.assign(controller.platform, { prefersStillness: () => true }),
   ],
-  ["an earlier “Skip”", true, ({ controller }) => controller.tour.on("skip")],
+  ["an earlier “Skip”", true, ({ controller }) => controller.narrator.on("skip")],
   [
     "the switch off",
     false,
@@ -150,7 +150,7 @@ const BEFORE_A_FAULT: [string, boolean, (lab: Laboratory) => unknown][] = [
   [
     "a host's speed, and then the switch",
     true,
-    ({ controller }) => Object.assign(controller, { speed: 0.2 }).tour.switched(),
+    ({ controller }) => Object.assign(controller, { speed: 0.2 }).narrator.switched(),
   ],
   ["1×", false, ({ controller }) => Object.assign(controller.pace, { speed: 1 })],
 ];
@@ -161,7 +161,7 @@ for (const [name, expected, prepare] of BEFORE_A_FAULT) {
     begin(lab);
     prepare(lab);
     lab.apply(CRASH);
-    expect([lab.controller.tour.isOn, waits(lab)]).toEqual([expected, expected]);
+    expect([lab.controller.narrator.isOn, waits(lab)]).toEqual([expected, expected]);
   });
 }
 
@@ -170,7 +170,7 @@ test("“Skip” and a script end the waits, until the reader acts or plays the 
 }) => {
   const { controller } = lab;
   for (const skip of [
-    () => controller.tour.on("skip"),
+    () => controller.narrator.on("skip"),
     () => controller.ask(PUT),
     () => controller.apply({ crash: { replica: 4 } }, "host"),
     () => lab.simulation.apply({ crash: { replica: 4 } }),
@@ -201,7 +201,7 @@ test("an embedded cluster is silent and keeps its pace until its reader plays", 
 
 test("without a reserved line, time waits only after the reader's own action", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = { line: "on_demand" };
+  controller.narrator.room = { line: "on_demand" };
   controller.pace.speed = FIRST_SPEED;
   pressPlay(lab);
   expect(secondsUntil(lab, () => lab.view.leader)).toBeLessThan(3);
@@ -246,7 +246,7 @@ test("only the first put and the first get are told in full, and each note comes
   const times = [PUT, GET, PUT, GET].map((operation) => {
     lab.submit(operation);
     const seconds = secondsToAnswer(lab);
-    secondsUntil(lab, () => !lab.controller.tour.pacer);
+    secondsUntil(lab, () => !lab.controller.narrator.queue);
     return seconds > 10 ? "full" : Math.round(seconds);
   });
   expect(times).toEqual(["full", "full", 3, 3]);
@@ -261,7 +261,7 @@ test("only the first put and the first get are told in full, and each note comes
     "no_op",
     "empty_store",
   ]);
-  lab.controller.tour.startReplay();
+  lab.controller.narrator.startReplay();
   expect(kinds(read(lab, "answer"))).toBe("request entry replies commit answer");
 });
 
@@ -329,8 +329,8 @@ test("a lost message is named only if it delays the request", ({ lab }) => {
     begin(lab);
     lab.submit(PUT);
     read(lab, "replies");
-    secondsUntil(lab, () => lab.controller.tour.pacer?.followedMessages.length === 4);
-    for (const { id } of lab.controller.tour.pacer?.followedMessages.slice(0, count) ?? []) {
+    secondsUntil(lab, () => lab.controller.narrator.queue?.followedMessages.length === 4);
+    for (const { id } of lab.controller.narrator.queue?.followedMessages.slice(0, count) ?? []) {
       lab.controller.apply({ drop: { message: id } });
     }
     return kinds(read(lab, "answer"));

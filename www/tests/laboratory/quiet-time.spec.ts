@@ -1,6 +1,6 @@
 /** Quiet time before a later action is hurried, and a figure ends in it. */
 import type { Action } from "../../pkg/raftarium.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { actionMarks } from "../../src/cluster/timeline/actions.js";
 import { COMMANDS, RESTART_FIGURE } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
@@ -12,7 +12,7 @@ const PUT = { put: { key: "x", value: "1" } };
 const FIGURE = { line: "reserved", ends: true } as const;
 const HEAL_US = 20_000_000;
 
-const buttons = (lab: Laboratory) => textsIn(lab.render(RaftNow), "button");
+const buttons = (lab: Laboratory) => textsIn(lab.render(RaftNarratorLine), "button");
 
 /** Opens a run as a host does, and presses “Play”. */
 function play(lab: Laboratory, source: Parameters<Laboratory["open"]>[0]): void {
@@ -53,7 +53,7 @@ for (const [name, faults] of Object.entries(PAUSES)) {
     play(lab, scenario(...faults));
     let silent = 0;
     wait(lab, 200, () => {
-      silent = controller.tour.pacer?.isRead === false ? 0 : silent + 0.1;
+      silent = controller.narrator.queue?.isRead === false ? 0 : silent + 0.1;
       return lab.view.now_us >= HEAL_US;
     });
     expect(lab.view.now_us).toBeGreaterThanOrEqual(HEAL_US);
@@ -77,17 +77,17 @@ const UNHURRIED: Record<string, (lab: Laboratory) => unknown> = {
     Object.assign(controller.platform, { wantsTours: () => false }),
   "a host's speed": ({ controller }) => Object.assign(controller, { speed: FIRST_SPEED }),
   "the level “play”": ({ controller }) =>
-    Object.assign(controller.tour, { room: { line: "on_demand" } }),
+    Object.assign(controller.narrator, { room: { line: "on_demand" } }),
   "a workload": (lab) =>
     lab.apply({ set_workload: { workload: { clients: 1, operations_per_second: 1 } } }),
 };
 for (const [name, prepare] of Object.entries(UNHURRIED)) {
   test(`with ${name}, time keeps its speed, and a figure goes on`, ({ lab }) => {
-    lab.controller.tour.room = FIGURE;
+    lab.controller.narrator.room = FIGURE;
     for (const [source, skips] of [[scenario()], ["failover"], [scenario(), true]] as const) {
       play(lab, source);
       if (skips) {
-        lab.controller.tour.on("skip");
+        lab.controller.narrator.on("skip");
       }
       prepare(lab);
       wait(lab, 70);
@@ -99,7 +99,7 @@ for (const [name, prepare] of Object.entries(UNHURRIED)) {
 
 test("“Skip” is never slower than reading, and the figure still ends", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = FIGURE;
+  controller.narrator.room = FIGURE;
   for (const source of [
     "failover",
     "figure-8",
@@ -108,7 +108,7 @@ test("“Skip” is never slower than reading, and the figure still ends", ({ la
     const [reading = 0, skipping] = [false, true].map((skips) => {
       play(lab, source);
       if (skips) {
-        controller.tour.on("skip");
+        controller.narrator.on("skip");
       }
       const seconds = wait(lab, 300, () => !controller.playing);
       expect(controller.state.isResting).toBe(true);
@@ -150,7 +150,7 @@ test("a link with actions opens at its moment, and can be watched from the start
 });
 
 function playToRest(lab: Laboratory, source: Parameters<typeof play>[1] = "failover"): void {
-  lab.controller.tour.room = FIGURE;
+  lab.controller.narrator.room = FIGURE;
   play(lab, source);
   wait(lab, 120, () => !lab.controller.playing);
   expect(lab.controller.state.isResting).toBe(true);
@@ -178,7 +178,7 @@ test("a run with neither captions nor actions never rests, nor does the laborato
   play(lab, "failover");
   wait(lab, 120);
   expect(lab.controller.playing).toBe(true);
-  lab.controller.tour.room = FIGURE;
+  lab.controller.narrator.room = FIGURE;
   play(lab, "first-election");
   wait(lab, 60);
   expect(lab.controller.playing).toBe(true);
@@ -205,7 +205,7 @@ test("a replay at a figure's end returns to the rest, so a later request is answ
 }) => {
   const { controller } = lab;
   playToRest(lab);
-  controller.tour.startReplay();
+  controller.narrator.startReplay();
   wait(lab, 60, () => !controller.playing);
   expect(controller.state.isResting).toBe(true);
   void controller.ask(PUT);
@@ -215,7 +215,7 @@ test("a replay at a figure's end returns to the rest, so a later request is answ
 
 test("a figure that a bug keeps from electing a leader goes on to its halt", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.room = FIGURE;
+  controller.narrator.room = FIGURE;
   lab.open("pre-vote-resets-timer");
   play(lab, { ...lab.simulation.scenario(), story: "" });
   wait(lab, 300, () => !controller.playing);

@@ -1,9 +1,9 @@
-/** Watches the tours frame by frame. It checks each fact against the run, and each sentence's time against its length. */
+/** Watches the narrator frame by frame. It checks each fact against the run, and each sentence's time against its length. */
 import type { Simulation, TraceEvent } from "../../pkg/raftarium.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import type { Fact } from "../../src/model/core/tour/facts.js";
-import type { Line } from "../../src/model/core/tour/line.js";
-import { factText } from "../../src/model/core/tour/sentences.js";
+import type { Fact } from "../../src/model/core/narrator/facts.js";
+import type { Line } from "../../src/model/core/narrator/line.js";
+import { factText } from "../../src/model/core/narrator/sentences.js";
 import { endOf } from "../../src/picture/scene/scene.js";
 import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect } from "../cluster.js";
@@ -19,7 +19,7 @@ export interface Reading {
   moves: boolean;
 }
 
-/** Plays until the tour ends, `until` is shown or the frames are used up. Returns the sentences that began meanwhile. */
+/** Plays until the narrator is done, `until` is shown or the frames are used up. Returns the sentences that began meanwhile. */
 export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail = ""): Reading[] {
   const { controller } = lab;
   const shown = () => controller.state.line?.fact;
@@ -56,7 +56,7 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
     }
     if (
       (until && current?.fact.kind === until) ||
-      (readings.length > 0 && !controller.tour.pacer)
+      (readings.length > 0 && !controller.narrator.queue)
     ) {
       break;
     }
@@ -78,7 +78,7 @@ export function expectCompleteAccount(
     facts.some((fact) => !("availability" in fact) || reasons.includes(fact.availability.kind)),
     texts,
   ).toBe(true);
-  expect(lab.controller.tour.pacer, texts).toBeUndefined();
+  expect(lab.controller.narrator.queue, texts).toBeUndefined();
   const winners = lab.simulation
     .journal(10_000)
     .flatMap(({ at_us, what }) =>

@@ -43,7 +43,7 @@ async function readHops(cluster: RaftCluster, seed: number) {
 
   const hops = [];
   const stage = cluster.shadowRoot?.querySelector("raft-stage");
-  controller.tour.startReplay();
+  controller.narrator.startReplay();
   do {
     const before = controller.state.line;
     drawFrame();

@@ -1,8 +1,8 @@
 /** The narrator's usual stories: how long they are, what the picture shows meanwhile, and when they end. */
 import type { Action } from "../../pkg/raftarium.js";
 import { readingMs } from "../../src/base/text/reading.js";
+import type { Fact } from "../../src/model/core/narrator/facts.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import type { Fact } from "../../src/model/core/tour/facts.js";
 import type { WorldSource } from "../../src/model/core/world/running-world.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
@@ -81,7 +81,7 @@ for (const speed of [1 / 100, FIRST_SPEED, 1 / 2]) {
     begin(lab, "first-election", 0);
     controller.pace.speed = speed;
     read(lab, "heartbeats");
-    const heartbeats = controller.tour.pacer?.followedMessages ?? [];
+    const heartbeats = controller.narrator.queue?.followedMessages ?? [];
     expect(heartbeats.map(({ kind }) => kind)).toEqual(Array(4).fill("heartbeat"));
     lab.playUntil(() => !shows("heartbeats"));
     expect(heartbeats.filter(({ id }) => lab.simulation.message(id))).toEqual([]);

@@ -2,12 +2,12 @@
 import { type Action, MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
 import { actionIn } from "../../src/base/text/events/journal.js";
 import { noticeWeight } from "../../src/base/text/events/notices.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
+import { hasConsequences } from "../../src/model/core/narrator/faults.js";
+import { holdsTime } from "../../src/model/core/narrator/line.js";
+import { factText, outcomeText } from "../../src/model/core/narrator/sentences.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { hasConsequences } from "../../src/model/core/tour/faults.js";
-import { holdsTime } from "../../src/model/core/tour/line.js";
-import { factText, outcomeText } from "../../src/model/core/tour/sentences.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { generator, seeds } from "../wide.js";
@@ -69,8 +69,8 @@ function actionsOf(
     step: () => COMMANDS.nextChange.run(controller),
     stepBack: () => COMMANDS.previousChange.run(controller),
     seek: () => lab.goTo(Math.max(0, lab.view.now_us + below(1_500_000) - 300_000)),
-    skip: () => controller.tour.on("skip"),
-    replay: () => controller.tour.startReplay(),
+    skip: () => controller.narrator.on("skip"),
+    replay: () => controller.narrator.startReplay(),
     reload: () => lab.reload(),
   };
 }
@@ -110,7 +110,7 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
 }
 
 function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail: string): void {
-  const [line] = textsIn(lab.render(RaftNow, { tabbed: true }), "p.narration");
+  const [line] = textsIn(lab.render(RaftNarratorLine, { tabbed: true }), "p.narration");
   const notable = notices.filter(
     (notice) => noticeWeight(notice) > 0 && !("committed" in notice.what),
   );

@@ -28,7 +28,7 @@ const MODES: Record<string, (lab: Laboratory) => unknown> = {
   halted: ({ controller }) => Object.assign(controller, { halted: true }),
   ended: (lab) => {
     COMMANDS.play.run(lab.controller);
-    lab.controller.tour.on("skip");
+    lab.controller.narrator.on("skip");
     drawUntil(lab, () => !lab.controller.playing);
   },
   held: ({ controller }) => {
@@ -46,7 +46,7 @@ const INTERRUPTIONS: Record<string, (lab: Laboratory) => void> = {
     release();
   },
   "a replay": (lab) => {
-    lab.controller.tour.startReplay();
+    lab.controller.narrator.startReplay();
     lab.drawFrame();
     expect(lab.controller.state.line?.kind).toBe("replay");
     drawUntil(lab, () => lab.controller.state.line?.kind !== "replay");
@@ -78,7 +78,7 @@ for (const [mode, enter] of Object.entries(MODES)) {
   test(`the mode “${mode}” meets each interruption`, ({ lab }) => {
     const { controller } = lab;
     const { pace } = controller;
-    controller.tour.room = { line: "reserved", ends: true };
+    controller.narrator.room = { line: "reserved", ends: true };
     pace.speed = FIRST_SPEED;
     const actions = [
       { at_us: 500_000, do: { request: { operation: PUT } } },

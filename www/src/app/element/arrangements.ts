@@ -15,8 +15,8 @@ import { scrollable } from "../../cluster/ui/scrollable.js";
 import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
+import type { NarratorRoom } from "../../model/core/narrator/narrator.js";
 import { isInstrument, type StageMode } from "../../model/core/state.js";
-import type { TourRoom } from "../../model/core/tour/tour.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { subjectParts } from "../../picture/paint/look.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
@@ -74,8 +74,8 @@ export function laboratory(controller: Controller, options: Options) {
   </div>`;
 }
 
-/** Returns the room that the laboratory has for a tour, which needs the stage. */
-export function tourRoom(options: Options): TourRoom {
+/** Returns the room that the laboratory has for the narrator, which needs the stage. */
+export function narratorRoom(options: Options): NarratorRoom {
   const { controls, parts } = options;
   const line = controls === "steps" || controls === "all" ? "reserved" : "on_demand";
   return {
@@ -202,7 +202,7 @@ function lineRow(
   const offersStart = sharedRun && (width === "window" || hasUnseenStart);
   const search = tabbed ? controller.instruments?.search : undefined;
   // On our own site, the reader has just chosen the scenario.
-  const namesSubject = controller.tour.room?.line === "reserved" && !controller.fillsWindow;
+  const namesSubject = controller.narrator.room?.line === "reserved" && !controller.fillsWindow;
   return html`<div class="line">
     ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
     ${statusLine(controller.state, controls !== "none", namesSubject)} ${headline}

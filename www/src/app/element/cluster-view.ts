@@ -15,7 +15,7 @@ import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
-import { hasExplain, laboratory, stageParts, tourRoom } from "./arrangements.js";
+import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
 import { Fallback } from "./fallback.js";
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
@@ -97,7 +97,7 @@ export class ClusterView implements ReactiveController {
     submitByScript(host);
     shieldComposition(host);
     // The guide moves the focus by itself.
-    host.addEventListener("focusout", (event) => controller.tour.room && followFocusOut(event));
+    host.addEventListener("focusout", (event) => controller.narrator.room && followFocusOut(event));
     host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
     host.addController(this);
@@ -124,7 +124,7 @@ export class ClusterView implements ReactiveController {
 
   languageChanged(): void {
     this.controller.rewordFailure();
-    this.controller.tour.reword();
+    this.controller.narrator.reword();
     this.controller.refreshTheme();
     this.controller.redraw();
   }
@@ -181,7 +181,7 @@ export class ClusterView implements ReactiveController {
       fillsWindow: controller.fillsWindow,
     };
     const fits = (text: string) => fitsLine(host.renderRoot, text);
-    controller.tour.room = isGuided ? undefined : { ...tourRoom(options), fits };
+    controller.narrator.room = isGuided ? undefined : { ...narratorRoom(options), fits };
     controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);
   }

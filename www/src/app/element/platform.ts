@@ -4,7 +4,7 @@ import { inLanguageOf, languageAt } from "../../base/languages/languages.js";
 import { useLanguage } from "../../base/text/language.js";
 import { copyText } from "../../cluster/ui/clipboard.js";
 import { download } from "../../cluster/ui/files/download.js";
-import { wantsTours } from "../../cluster/ui/tour-setting.js";
+import { wantsTours } from "../../cluster/ui/narrator-setting.js";
 import type { Platform } from "../../model/core/platform.js";
 
 export const BROWSER: Platform = {

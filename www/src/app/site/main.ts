@@ -13,7 +13,7 @@ import { onDrop } from "../../cluster/ui/files/drops.js";
 import { catchLostFocus } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
-import { keepToursInBrowser } from "../../cluster/ui/tour-setting.js";
+import { keepToursInBrowser } from "../../cluster/ui/narrator-setting.js";
 import { restoreWayBack } from "../../cluster/ui/way-back.js";
 import * as view from "../element/cluster-view.js";
 import { isPastFirstStep } from "../element/parts/downloads.js";
@@ -78,7 +78,7 @@ if (cluster) {
   listenEverywhere(cluster);
   const { controller } = cluster;
   // On the site, every run is one that the reader has opened, so it is explained from its start.
-  cluster.addEventListener("raft-ready", () => controller.tour.opened("person"));
+  cluster.addEventListener("raft-ready", () => controller.narrator.opened("person"));
   // Each section is one press away, so fetch the rest once the first run is under way. A newcomer may only look.
   const isNewcomer = isFirstVisit(location);
   const stopWatching = controller.observe({

@@ -5,7 +5,7 @@
 import { html, nothing } from "lit";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
 import { datum, replicaName, sentenceCase } from "../../base/text/names.js";
@@ -174,8 +174,8 @@ export class RaftClientForm extends Part {
     if (!this.hasStage || this.controller.state.frame?.view.violation) {
       return nothing;
     }
-    return html`<button class="replay plain" aria-label=${tour.replay} title=${tour.replay}
-      @click=${() => this.controller.tour.startReplay()}>${restartIcon}<span>${tour.replay_short}</span></button>`;
+    return html`<button class="replay plain" aria-label=${narratorWords.replay} title=${narratorWords.replay}
+      @click=${() => this.controller.narrator.startReplay()}>${restartIcon}<span>${narratorWords.replay_short}</span></button>`;
   }
 
   #more(request: RequestState | undefined) {
@@ -266,7 +266,7 @@ export class RaftClientForm extends Part {
       // After a move in time or to another run, the form shows that moment's request.
       if (!(error instanceof NoWorldError && controller.run)) {
         this.refusal = () => sentenceCase(shownError(error));
-        controller.tour.voice.say(shownError(error));
+        controller.narrator.voice.say(shownError(error));
       }
     }
   }

@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/form.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Answer, ClientView, Notice, Operation, View } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../base/text/events/notices.js";
 import { answerText, datum, operationText, replicaName } from "../../base/text/names.js";
@@ -11,11 +11,11 @@ import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { hasCommitted } from "../../model/core/direct-answers.js";
+import { copiesOf } from "../../model/core/narrator/hops.js";
+import { isGenerated } from "../../model/core/narrator/line.js";
+import { copiesText, weakest } from "../../model/core/narrator/sentences.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
-import { copiesOf } from "../../model/core/tour/hops.js";
-import { isGenerated } from "../../model/core/tour/line.js";
-import { copiesText, weakest } from "../../model/core/tour/sentences.js";
 import { directPutIn } from "../../model/core/world/details.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
@@ -40,7 +40,7 @@ export function requestState(
 ): RequestState | undefined {
   // A user who steps needs no hint at “Play”.
   const goesOn = playing || Boolean(isStepping);
-  // A tour counts the copies itself.
+  // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
   return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending, run));
 }
@@ -113,8 +113,11 @@ function copiesState(run: RunningWorld, view: View, sequence: number) {
   const { leader, tallies } = copies;
   const { count, needed } = weakest(tallies);
   return {
-    text: say(tour.has_copies, { leader: replicaName(leader), copies: copiesText(tallies) }),
-    brief: say(tour.copies_briefly, { has: count, needed }),
+    text: say(narratorWords.has_copies, {
+      leader: replicaName(leader),
+      copies: copiesText(tallies),
+    }),
+    brief: say(narratorWords.copies_briefly, { has: count, needed }),
   };
 }
 

@@ -1,15 +1,15 @@
 /** The sentence above the stage, which says who leads and what the cluster waits for. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { View } from "../../../pkg/raftarium.js";
 import { replicaName, replicaNames, seconds } from "../../base/text/names.js";
 import { joined, say, shown } from "../../base/text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
 import { space } from "../../base/text/spacing.js";
 import { hasBug } from "../../base/wasm/rules.js";
+import { isGenerated } from "../../model/core/narrator/line.js";
 import { isOpening } from "../../model/core/time/narration.js";
-import { isGenerated } from "../../model/core/tour/line.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
@@ -58,7 +58,7 @@ export class RaftSituation extends Part {
       return nothing;
     }
     if (this.controller.state.line?.kind === "replay") {
-      return html`<p>${say(tour.replaying, { time: seconds(view.now_us) })}</p>`;
+      return html`<p>${say(narratorWords.replaying, { time: seconds(view.now_us) })}</p>`;
     }
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
     const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);
@@ -68,7 +68,7 @@ export class RaftSituation extends Part {
     if (caughtUp) {
       return html`<p><b>${first}</b>${space()}${joined("sentences", [caughtUp, more])}</p>`;
     }
-    // Entries commit before a sentence about them can be read, and a tour counts the copies itself.
+    // Entries commit before a sentence about them can be read, and the narrator counts the copies itself.
     // With a broken rule, the leader may not count as Raft does.
     const showsEntries =
       !more && !hasBug(view) && !playing && !isGenerated(this.controller.state.line);

@@ -17,7 +17,13 @@ import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { scenarioTitle } from "./raft-scenario-picker.js";
-import { speedLine, TIME_FIELDS, timeLines, timeLinesStyle, tourSwitch } from "./raft-time-menu.js";
+import {
+  narratorSwitch,
+  speedLine,
+  TIME_FIELDS,
+  timeLines,
+  timeLinesStyle,
+} from "./raft-time-menu.js";
 import { viewLines } from "./raft-view-menu.js";
 import { type Equipment, toolLines } from "./tools-menu.js";
 
@@ -69,7 +75,7 @@ export class RaftMoreMenu extends Part {
     const time = say(words.time_now, { time: seconds(controller.state.shown.frame?.nowUs ?? 0) });
     const hasTools = has.full || has.tabbed;
     const share = shareLines(controller);
-    const waits = tourSwitch(controller);
+    const waits = narratorSwitch(controller);
     const lines = html`
       ${alone && has.full ? this.#scenarios() : nothing}
       ${has.full && controller.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}

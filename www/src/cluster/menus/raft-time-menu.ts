@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { MarkKind } from "../../../pkg/raftarium.js";
 import { markNames } from "../../base/text/branches.js";
 import { count, seconds, sentenceCase, speedText } from "../../base/text/names.js";
@@ -13,10 +13,10 @@ import type { Controller } from "../../model/core/controller.js";
 import { isSlowMotion, STOPS, stopOf } from "../../model/core/speed.js";
 import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
 import { commandLine, menu, submenu } from "../ui/menu.js";
+import { chooseNarrator } from "../ui/narrator-setting.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { chooseTours } from "../ui/tour-setting.js";
 
 /** The style of `speedLine` and `timeLines`. */
 export const timeLinesStyle = css`
@@ -130,7 +130,7 @@ export class RaftTimeMenu extends Part {
     const { controller } = this;
     const time = seconds(controller.state.shown.frame?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
-    const waits = this.hasSwitch ? tourSwitch(controller) : nothing;
+    const waits = this.hasSwitch ? narratorSwitch(controller) : nothing;
     // Beside an open panel, the timeline needs the room.
     const isInMenu = controller.state.panel !== "closed";
     const lines = html`${timeLines(controller)}${isInMenu ? waits : nothing}`;
@@ -139,15 +139,15 @@ export class RaftTimeMenu extends Part {
 }
 
 /** Renders the switch “Slow down and explain each step”, if the element has a line for the sentences. */
-export function tourSwitch(controller: Controller) {
+export function narratorSwitch(controller: Controller) {
   const isSlow = isSlowMotion(controller.speed);
   const choose = ({ target }: Event) => {
-    chooseTours((target as HTMLInputElement).checked);
-    controller.tour.switched();
+    chooseNarrator((target as HTMLInputElement).checked);
+    controller.narrator.switched();
   };
-  return controller.tour.room?.line === "reserved"
-    ? html`<label class="switch" title=${isSlow ? nothing : tour.setting_too_fast}>
-        <input class="line" type="checkbox" .checked=${live(controller.tour.isOn)} ?disabled=${!isSlow} @change=${choose} />${tour.setting}
+  return controller.narrator.room?.line === "reserved"
+    ? html`<label class="switch" title=${isSlow ? nothing : narratorWords.setting_too_fast}>
+        <input class="line" type="checkbox" .checked=${live(controller.narrator.isOn)} ?disabled=${!isSlow} @change=${choose} />${narratorWords.setting}
       </label>`
     : nothing;
 }

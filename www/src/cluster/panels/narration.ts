@@ -1,7 +1,7 @@
 /** The panel with the running scenario's narration and its scheduled actions. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
 import { directPutText, joinPuts } from "../../base/text/events/direct-puts.js";
@@ -9,9 +9,9 @@ import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/
 import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
+import { factText } from "../../model/core/narrator/sentences.js";
 import type { State } from "../../model/core/state.js";
 import { narrationNow, narrationSeed, readersActions } from "../../model/core/time/narration.js";
-import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
@@ -243,14 +243,14 @@ export class RaftNarrationPanel extends Part {
     </ol>`;
   }
 
-  /** Renders the sentences that tours have shown, so that they can be read again. */
+  /** Renders the sentences that the narrator has shown, so that they can be read again. */
   #told() {
     // The captions have their own list.
     const told = this.controller.state.told?.filter(({ fact }) => fact.kind !== "caption") ?? [];
     if (told.length === 0) {
       return nothing;
     }
-    return html`<h3>${tour.told}</h3>
+    return html`<h3>${narratorWords.told}</h3>
       <ol class="told">
         ${told.map(
           ({ fact, events, atUs }) => html`<li>

@@ -62,7 +62,7 @@ export const COMMANDS = {
       }
       controller.playing = !controller.playing;
       if (controller.playing) {
-        controller.tour.on("play");
+        controller.narrator.on("play");
       }
     },
   },
@@ -280,7 +280,7 @@ export const COMMANDS = {
       controller.time.seek({ to: { events: 0 } }, { atOnce: true });
       controller.set({ hasUnseenStart: false });
       controller.play();
-      controller.tour.on("act");
+      controller.narrator.on("act");
     },
   },
   newSeed: {
@@ -351,7 +351,7 @@ export const RESTART_FIGURE: Command = {
     }
     controller.open(link ?? controller.source, controller.seed);
     if (controller.playing) {
-      controller.tour.on("play");
+      controller.narrator.on("play");
     }
   },
 };

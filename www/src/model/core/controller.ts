@@ -14,6 +14,7 @@ import type { By } from "./activity.js";
 import { announceDirectAnswers } from "./direct-answers.js";
 import { LogScroller } from "./log-window.js";
 import type { GuideListener, Live } from "./modules.js";
+import { Narrator } from "./narrator/narrator.js";
 import { Pace } from "./pace.js";
 import type { Platform } from "./platform.js";
 import { Requests } from "./requests.js";
@@ -38,7 +39,6 @@ import { Sharing } from "./time/sharing.js";
 import { Steps } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
 import { undoLastAction } from "./time/undo.js";
-import { Tour } from "./tour/tour.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
@@ -66,7 +66,7 @@ export class Controller extends Store {
   /** @internal */
   readonly steps: Steps;
   /** @internal */
-  readonly tour: Tour;
+  readonly narrator: Narrator;
   /** @internal */
   readonly requests: Requests;
   /** True if the element keeps its panels and branches under the button “Explain”. @internal */
@@ -95,22 +95,22 @@ export class Controller extends Store {
       },
     );
     const actions = new Actions({ store, live, status, session }, (action, by) => {
-      this.tour.acted(by);
+      this.narrator.acted(by);
       if (by === "person") {
         this.guide?.acted({ acted: { action } });
       }
     });
     const time = new TimeTravel({ store, live, pace, actions });
-    const tour = new Tour({ store, live, status, display, pace, actions, time });
+    const narrator = new Narrator({ store, live, status, display, pace, actions, time });
     this.#status = status;
     this.#display = display;
     this.pace = pace;
     this.session = session;
     this.#actions = actions;
     this.time = time;
-    this.tour = tour;
-    this.steps = new Steps({ store, live, status, pace, actions, time, tour });
-    this.requests = new Requests({ store, live, guide, status, session, actions, time, tour });
+    this.narrator = narrator;
+    this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
+    this.requests = new Requests({ store, live, guide, status, session, actions, time, narrator });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
@@ -330,7 +330,7 @@ export class Controller extends Store {
     }
     const opened = this.session.open(source, seed);
     if (opened) {
-      this.tour.opened(this.fillsWindow ? "person" : by);
+      this.narrator.opened(this.fillsWindow ? "person" : by);
       this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
     }
     return opened;

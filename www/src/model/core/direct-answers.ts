@@ -6,8 +6,8 @@ import { listed, operationText, replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { endOf } from "../../picture/scene/scene.js";
 import type { Uses } from "./modules.js";
+import { clientIn, entriesOf } from "./narrator/hops.js";
 import type { Status } from "./status.js";
-import { clientIn, entriesOf } from "./tour/hops.js";
 
 /** The status line has room for this many puts. */
 const PUTS_MAX = 3;

@@ -1,13 +1,13 @@
 /** The modules of one element. `Controller` creates them, and gives each only those that it names with `Uses`. */
 import type { Actions } from "./actions.js";
 import type { Did } from "./activity.js";
+import type { Narrator } from "./narrator/narrator.js";
 import type { Pace } from "./pace.js";
 import type { Frame, Session } from "./session.js";
 import type { Display } from "./shown.js";
 import type { StatusLine } from "./status.js";
 import type { Store } from "./store.js";
 import type { TimeTravel } from "./time/travel.js";
-import type { Tour } from "./tour/tour.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld } from "./world/running-world.js";
 
@@ -25,7 +25,7 @@ interface Modules {
   session: Session;
   actions: Actions;
   time: TimeTravel;
-  tour: Tour;
+  narrator: Narrator;
 }
 
 /** The run on which controls and the host act, also while a replay is shown. Only the session and its presenter write it. */

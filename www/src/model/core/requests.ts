@@ -38,7 +38,9 @@ export interface RequestForm {
   send(operation: Operation, target: number): unknown;
 }
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions" | "time" | "tour">;
+type Needs = Uses<
+  "store" | "live" | "guide" | "status" | "session" | "actions" | "time" | "narrator"
+>;
 
 export class Requests {
   /** The request form, if the element has one. */
@@ -59,7 +61,7 @@ export class Requests {
     by: By = "person",
     isFromForm = false,
   ): Promise<Answer> {
-    const { guide, status, session, actions, tour } = this.#uses;
+    const { guide, status, session, actions, narrator } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
@@ -67,7 +69,7 @@ export class Requests {
       ? session.whenThere(() => this.#request(what, how))
       : this.#request(what, how);
     // Scripts and lessons also ask in the user's name, and keep their timing.
-    tour.acted(isFromForm ? "person" : "host");
+    narrator.acted(isFromForm ? "person" : "host");
     if (by === "person") {
       // As with an action, the outcome of the previous command is now stale.
       status.clear();

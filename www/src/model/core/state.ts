@@ -8,14 +8,14 @@ import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Instruments } from "./controller.js";
+import type { Line } from "./narrator/line.js";
+import type { Told } from "./narrator/told.js";
 import { type OldFields, withOldFields } from "./old-state.js";
 import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
 import type { SharedRun } from "./time/shared-run.js";
 import type { TimeState } from "./time/travel.js";
-import type { Line } from "./tour/line.js";
-import type { Told } from "./tour/told.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** The scenario that runs by default. */
@@ -127,7 +127,7 @@ export interface State extends TimeState, OldFields {
   readonly spoken?: string | undefined;
   /** True if the host has set a speed, which turns this element's waits off. @internal */
   readonly hasHostSpeed?: boolean;
-  /** The facts that tours have shown on this branch, oldest first. @internal */
+  /** The facts that the narrator has shown on this branch, oldest first. @internal */
   readonly told?: readonly Told[] | undefined;
   readonly playing: boolean;
   /** The ratio of virtual time to wall time. */

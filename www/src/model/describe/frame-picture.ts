@@ -14,7 +14,7 @@ import { regionsOf } from "./regions.js";
 import { entryReader, sceneOf } from "./simulated.js";
 
 interface Playback extends Pick<Controller, "state" | "tempo"> {
-  readonly tour?: Pick<Controller["tour"], "isFast">;
+  readonly narrator?: Pick<Controller["narrator"], "isFast">;
 }
 
 interface Setting {
@@ -37,7 +37,7 @@ export type DescribeFrame = (
 ) => { scene: Scene; look: Look };
 
 export function framePicture(
-  { state, tempo, tour }: Playback,
+  { state, tempo, narrator }: Playback,
   run: RunningWorld,
   frame: Frame,
   { parts, reducedMotion }: Setting,
@@ -45,7 +45,7 @@ export function framePicture(
 ): { scene: Scene; look: Look } {
   const { view } = frame;
   const { inspected, playing, selected, aliases } = state;
-  const isFast = playing && !reducedMotion && (!isFollowable(tempo) || Boolean(tour?.isFast));
+  const isFast = playing && !reducedMotion && (!isFollowable(tempo) || Boolean(narrator?.isFast));
   const scene = sceneOf(frame, run.details, {
     parts,
     speed: tempo,

@@ -14,7 +14,7 @@ import { RaftTimeMenu } from "../../../cluster/menus/raft-time-menu.js";
 import { RaftViewMenu } from "../../../cluster/menus/raft-view-menu.js";
 import { RaftToolsMenu } from "../../../cluster/menus/tools-menu.js";
 import { RaftNarrationPanel } from "../../../cluster/panels/narration.js";
-import { RaftNow } from "../../../cluster/panels/now.js";
+import { RaftNarratorLine } from "../../../cluster/panels/narrator-line.js";
 import { RaftSidePanel } from "../../../cluster/panels/raft-side-panel.js";
 import { RaftActionMenu } from "../../../cluster/stage/raft-action-menu.js";
 import { RaftPartition } from "../../../cluster/stage/raft-partition.js";
@@ -31,7 +31,7 @@ export const PARTS = {
   "raft-link-field": RaftLinkField,
   "raft-more-menu": RaftMoreMenu,
   "raft-event-list": RaftEventList,
-  "raft-now": RaftNow,
+  "raft-now": RaftNarratorLine,
   "raft-partition": RaftPartition,
   "raft-scrubber": RaftScrubber,
   "raft-share": RaftShare,

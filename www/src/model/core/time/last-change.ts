@@ -1,7 +1,7 @@
 /** Finds the moment to which “Step back” returns where the narrator has told nothing. */
 import type { Simulation } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
-import { hasConsequences } from "../tour/faults.js";
+import { hasConsequences } from "../narrator/faults.js";
 import { outlineOf } from "../world/quiet.js";
 
 /** The number of notices that are searched for the last fault. The core keeps no more. */

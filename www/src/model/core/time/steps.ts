@@ -20,7 +20,7 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "tour">;
+type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "narrator">;
 
 export class Steps {
   readonly #uses: Needs;
@@ -31,9 +31,9 @@ export class Steps {
 
   /** Plays the narrator's next sentence, or else runs to the next event that changes the picture. */
   next(): void {
-    const { actions, tour } = this.#uses;
+    const { actions, narrator } = this.#uses;
     actions.withWorld((run) => {
-      if (!tour.stepsBySentence || !tour.step(run)) {
+      if (!narrator.stepsBySentence || !narrator.step(run)) {
         this.forwards("visible");
       }
     });
@@ -41,9 +41,9 @@ export class Steps {
 
   /** Goes back to the last sentence or change. Without the narrator, goes back before the last visible event. */
   previous(): void {
-    const { actions, tour } = this.#uses;
-    if (tour.stepsBySentence) {
-      actions.withWorld((run) => tour.stepBack(run));
+    const { actions, narrator } = this.#uses;
+    if (narrator.stepsBySentence) {
+      actions.withWorld((run) => narrator.stepBack(run));
     } else {
       this.#backVisibly();
     }

@@ -4,12 +4,12 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
-import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
+import { holdsTime } from "../../model/core/narrator/line.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import { isOpening } from "../../model/core/time/narration.js";
-import { holdsTime } from "../../model/core/tour/line.js";
 import { strandedNote } from "../controls/flaw.js";
 import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
 import { commandButton } from "../ui/command-button.js";
@@ -18,7 +18,7 @@ import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, LARGE_LINE, PHONE } from "../ui/styles/widths.css.js";
 import { questionsOf } from "./inspector/questions.js";
 
-export class RaftNow extends Part {
+export class RaftNarratorLine extends Part {
   static override properties = { tabbed: { attribute: false }, full: { attribute: false } };
   static override readonly draws = [
     "run",
@@ -177,7 +177,7 @@ export class RaftNow extends Part {
     const note = this.full && !holdsTime(line) ? strandedNote(controller) : undefined;
     const offer = this.#again() ?? (this.full && !holdsTime(line) ? this.#offer() : nothing);
     const skip = holdsTime(line)
-      ? html`<button class="plain skip" title=${tour.skip_about} @click=${() => controller.tour.on("skip")}>${tour.skip}</button>`
+      ? html`<button class="plain skip" title=${narratorWords.skip_about} @click=${() => controller.narrator.on("skip")}>${narratorWords.skip}</button>`
       : nothing;
     return html`${note ?? this.#narration()}${offer}${skip}`;
   }
@@ -188,7 +188,8 @@ export class RaftNow extends Part {
       return nothing;
     }
     const resting = line.kind === "outcome" ? "news" : source === FIRST_SCENARIO ? "default" : "";
-    const label = line.kind === "replay" ? html`<b>${tour.replay_label}</b>${space()}` : nothing;
+    const label =
+      line.kind === "replay" ? html`<b>${narratorWords.replay_label}</b>${space()}` : nothing;
     const opener = this.tabbed
       ? html`<button aria-label=${words.read_the_narration} @click=${() => this.#show("story")}></button>`
       : nothing;
@@ -201,7 +202,7 @@ export class RaftNow extends Part {
   #again() {
     const { controller } = this;
     const { hasUnseenStart, isResting, line, sharedRun } = controller.state;
-    const hasRoom = controller.tour.room?.line === "reserved" && !holdsTime(line);
+    const hasRoom = controller.narrator.room?.line === "reserved" && !holdsTime(line);
     // A link on our own site has its button beside this line, where no sentence or status covers it.
     if (!hasRoom || sharedRun || !(hasUnseenStart || isResting)) {
       return undefined;

@@ -16,7 +16,7 @@ export function wantsTours(): boolean {
   return isWanted;
 }
 
-export function chooseTours(wanted: boolean): void {
+export function chooseNarrator(wanted: boolean): void {
   isWanted = wanted;
   if (keepsInBrowser) {
     stored((storage) => storage.setItem(KEY, wanted ? "on" : "off"));

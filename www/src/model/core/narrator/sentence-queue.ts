@@ -26,7 +26,7 @@ const HELD_MS = Number.MIN_VALUE;
 /** The four hops of a routine request take about three seconds. */
 const ROUTINE_FLIGHT_MS = 600;
 
-export class Pacer {
+export class SentenceQueue {
   /** The fact that was shown last. */
   fact: Fact | undefined;
   /** The number of sentences that have been shown. A new count is no new sentence. */
@@ -35,7 +35,7 @@ export class Pacer {
   holdsEnd = false;
   /** True if time stood still for the reader in the last frame, and will do so in the next. */
   isWaiting = false;
-  #queue: Fact[] = [];
+  #waiting: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
   /** The wall time for which messages have been slow since the sentence was read. */
@@ -51,13 +51,13 @@ export class Pacer {
   /** True if the reporters have not seen the latest action yet. */
   #isBehind = true;
 
-  /** `before` is the cluster before the action with which the tour begins. */
+  /** `before` is the cluster before the action with which the narrator begins. */
   constructor(before?: View) {
     this.#view = before;
   }
 
   get isRead(): boolean {
-    return this.#unreadMs <= 0 && this.#queue.length === 0;
+    return this.#unreadMs <= 0 && this.#waiting.length === 0;
   }
 
   /** True if the shown sentence still needs reading time. */
@@ -71,7 +71,7 @@ export class Pacer {
   }
 
   get hasWaitingFacts(): boolean {
-    return this.#queue.length > 0;
+    return this.#waiting.length > 0;
   }
 
   get isUpToDate(): boolean {
@@ -116,7 +116,7 @@ export class Pacer {
     const hasMoved =
       view.events !== before.events ||
       this.#stopsUs.some((atUs) => atUs > before.now_us && atUs <= view.now_us);
-    const isDue = this.#unreadMs <= 0 && this.#queue.length > 0;
+    const isDue = this.#unreadMs <= 0 && this.#waiting.length > 0;
     if (hasMoved || isDue || this.#isBehind) {
       this.#view = view;
       this.#isBehind = false;
@@ -136,7 +136,7 @@ export class Pacer {
 
   /** Drops the stale sentences, whether they wait or are shown. */
   drop(isStale: (fact: Fact) => boolean): void {
-    this.#queue = this.#queue.filter((fact) => !isStale(fact));
+    this.#waiting = this.#waiting.filter((fact) => !isStale(fact));
     if (this.fact && isStale(this.fact)) {
       this.dismiss();
     }
@@ -159,7 +159,7 @@ export class Pacer {
   interrupt(): Fact[] {
     this.#isBehind = true;
     this.endReading();
-    return this.#queue.splice(0);
+    return this.#waiting.splice(0);
   }
 
   /**
@@ -209,16 +209,16 @@ export class Pacer {
 
   #update(change: Change, reporters: readonly Reporter[]): void {
     for (const fact of reporters.flatMap((reporter) => reporter.report(change))) {
-      if (this.#queue.length === 0 && !this.isIdle && isRecount(this.fact, fact)) {
+      if (this.#waiting.length === 0 && !this.isIdle && isRecount(this.fact, fact)) {
         this.fact = fact;
         // A large cluster has too many replies to rest at each.
         const countMs = missing(fact) <= 2 ? COUNT_MS : 0;
         this.#unreadMs = Math.max(this.#unreadMs, fact.kind === "vote" ? VOTE_MS : countMs);
       } else {
-        this.#queue.push(fact);
+        this.#waiting.push(fact);
       }
     }
-    const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
+    const next = this.#unreadMs <= 0 ? this.#waiting.shift() : undefined;
     if (next) {
       this.#begin(next, readingMs(factText(next)));
     }

@@ -8,14 +8,14 @@ import { goOn } from "../world/copies.js";
 import { RunningWorld } from "../world/running-world.js";
 import type { Reporter } from "./facts.js";
 import { FaultReporter, hasConsequences } from "./faults.js";
-import { Pacer } from "./pacer.js";
 import { RequestReporter } from "./request.js";
+import { SentenceQueue } from "./sentence-queue.js";
 
 export class Replay {
   readonly run: RunningWorld;
   /** The frame to draw, once the copy has reached the request. */
   frame: Frame | undefined;
-  pacer = new Pacer();
+  queue = new SentenceQueue();
   isOver = false;
   readonly #endUs: number;
   readonly #request: CommandView;
@@ -40,7 +40,7 @@ export class Replay {
     if (this.#isSeeking) {
       this.#isSeeking = !this.run.seekOn().done;
     } else {
-      const nextUs = this.pacer.after(this.#clockUs, elapsedMs, FIRST_SPEED);
+      const nextUs = this.queue.after(this.#clockUs, elapsedMs, FIRST_SPEED);
       this.#clockUs = Math.min(nextUs, this.#endUs);
       this.run.enter((world) => goOn(world, Math.floor(this.#clockUs)));
     }
@@ -49,13 +49,13 @@ export class Replay {
       return;
     }
     this.#draw(this.run.takeNotices());
-    this.isOver = this.#clockUs >= this.#endUs && this.pacer.isRead;
+    this.isOver = this.#clockUs >= this.#endUs && this.queue.isRead;
 
     // A long wait is skipped, up to the next fault or repair, or else the last attempt.
     const timeoutUs = this.run.scenario.clients.request_timeout_us;
     const faultUs = this.#faultsUs.find((atUs) => atUs > this.#clockUs) ?? Infinity;
     const resumeUs = Math.min(faultUs - 1, this.#endUs - timeoutUs);
-    if (this.pacer.isIdle && this.#clockUs + timeoutUs < resumeUs) {
+    if (this.queue.isIdle && this.#clockUs + timeoutUs < resumeUs) {
       this.#seek(resumeUs);
       this.#redraw();
     }
@@ -67,7 +67,7 @@ export class Replay {
 
   #seek(us: number): void {
     const { clients } = this.run.scenario;
-    this.pacer = new Pacer();
+    this.queue = new SentenceQueue();
     this.#reporters = [
       new FaultReporter(this.run.scenario),
       new RequestReporter(this.#request, clients.request_timeout_us),
@@ -93,7 +93,7 @@ export class Replay {
     this.run.enter((world) => {
       this.frame = { view: world.view(), messages: world.messages(), nowUs, recent };
       // An action at the moment of the answer is no part of the request.
-      this.pacer.observe(
+      this.queue.observe(
         world,
         this.frame.view,
         notices,

@@ -5,7 +5,7 @@ import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
 import { lastChange } from "../time/last-change.js";
 import type { RunningWorld } from "../world/running-world.js";
-import type { LiveTour } from "./live.js";
+import type { NarratorFlow } from "./flow.js";
 import type { Topics } from "./notes.js";
 import { isAfter, type Slide, slideBefore } from "./told.js";
 
@@ -20,9 +20,9 @@ type Needs = Uses<"store" | "status" | "pace" | "time">;
 export class Review {
   readonly #uses: Needs;
   readonly #run: RunningWorld;
-  /** The moment of the first step back. The tour that was there goes on when the reader returns to it. */
+  /** The moment of the first step back. The narrator's flow that was there goes on when the reader returns to it. */
   readonly #origin: When;
-  readonly #tour: LiveTour | undefined;
+  readonly #flow: NarratorFlow | undefined;
   /** The message about the halt at the origin, which a seek closes. */
   readonly #halt: Pick<State, "failure" | "harm">;
   readonly #restoreTopics: () => void;
@@ -30,14 +30,14 @@ export class Review {
   readonly #ahead: Place[] = [];
   #place: Place;
 
-  constructor(uses: Needs, run: RunningWorld, tour: LiveTour | undefined, topics: Topics) {
+  constructor(uses: Needs, run: RunningWorld, flow: NarratorFlow | undefined, topics: Topics) {
     this.#uses = uses;
     this.#run = run;
     this.#origin = run.now;
-    this.#tour = tour;
+    this.#flow = flow;
     this.#halt = { failure: uses.store.state.failure, harm: uses.store.state.harm };
     this.#restoreTopics = topics.save();
-    this.#place = { moment: run.now, slide: tour?.waits ? tour.slide : undefined };
+    this.#place = { moment: run.now, slide: flow?.waits ? flow.slide : undefined };
   }
 
   /** The sentence on screen. */
@@ -92,13 +92,13 @@ export class Review {
     return next !== undefined;
   }
 
-  /** Returns the tour that the review has interrupted, if the run is where that tour was. */
-  resume(): LiveTour | undefined {
-    if (!this.#tour || this.#ahead.length > 0 || !this.#isAt(this.#origin)) {
+  /** Returns the flow that the review has interrupted, if the run is where that flow was. */
+  resume(): NarratorFlow | undefined {
+    if (!this.#flow || this.#ahead.length > 0 || !this.#isAt(this.#origin)) {
       return undefined;
     }
     this.#restoreTopics();
-    return this.#tour;
+    return this.#flow;
   }
 
   #isAt(moment: When): boolean {

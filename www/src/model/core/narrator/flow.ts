@@ -1,5 +1,5 @@
 /**
- * The flow of a tour through the live run. It reads everything from the run itself, so an action is explained in the
+ * The narrator's flow through the live run. It reads everything from the run itself, so an action is explained in the
  * same way whether it is new, comes from a link, or is played again after a seek.
  */
 
@@ -22,8 +22,8 @@ import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
 import { Hurry } from "./hurry.js";
 import { KINDS } from "./kinds.js";
+import type { NarratorRoom } from "./narrator.js";
 import { NoteReporter, notesAfter, type Topics } from "./notes.js";
-import { Pacer } from "./pacer.js";
 import {
   actionGoal,
   captionGoal,
@@ -34,8 +34,8 @@ import {
   willHalt,
 } from "./plot.js";
 import { RequestReporter } from "./request.js";
+import { SentenceQueue } from "./sentence-queue.js";
 import { type Slide, withTold } from "./told.js";
-import type { TourRoom } from "./tour.js";
 
 /** Unless the run is quiet, a hurry shows the reporters about as many moments as slow motion does. */
 const BUSY_STEP_US = 2000;
@@ -43,7 +43,7 @@ const BUSY_STEP_US = 2000;
 const SILENT_TIMEOUTS = 2;
 
 interface Owner {
-  room(): TourRoom | undefined;
+  room(): NarratorRoom | undefined;
   /** Called when the sentence or `waits` has changed. */
   changed(): void;
   ended(): void;
@@ -51,9 +51,9 @@ interface Owner {
 
 type Needs = Uses<"store" | "live" | "status" | "pace">;
 
-export class LiveTour implements Flow {
-  readonly pacer: Pacer;
-  /** True while the pacer's sentence holds time back, or another one is about to. */
+export class NarratorFlow implements Flow {
+  readonly queue: SentenceQueue;
+  /** True while the queue's sentence holds time back, or another one is about to. */
   waits = false;
   isDormant = false;
   readonly hurry = new Hurry();
@@ -70,14 +70,14 @@ export class LiveTour implements Flow {
   #note: NoteReporter | undefined;
   /** The topic that the request explains. */
   #topic = "";
-  /** The sentence that was on screen when the tour began. */
+  /** The sentence that was on screen when the flow began. */
   readonly #shown: Fact | undefined;
   #hasBegun = false;
   /** True until the latest sentence has been read. A later count belongs to the way to the next sentence. */
   #updatesSlide = false;
-  /** The virtual time at which the last sentence began, or else the tour. */
+  /** The virtual time at which the last sentence began, or else the flow. */
   #spokeUs: number;
-  /** True if a message or a recorded action keeps time still, and not the pacer. */
+  /** True if a message or a recorded action keeps time still, and not the sentence. */
   #isBlocked = false;
   /** True if an action is due, and waits for the sentence. */
   #delaysAction = false;
@@ -91,16 +91,16 @@ export class LiveTour implements Flow {
     this.#shown = shown;
     // After a seek, the last frame may be of another moment.
     const isCurrent = run.look((world) => world.nowUs === drawn?.now_us);
-    this.pacer = new Pacer(isCurrent ? drawn : undefined);
+    this.queue = new SentenceQueue(isCurrent ? drawn : undefined);
     this.#spokeUs = run.now.at_us;
   }
 
   get isWaiting(): boolean {
-    return this.pacer.isWaiting || this.#isBlocked;
+    return this.queue.isWaiting || this.#isBlocked;
   }
 
   get isIdle(): boolean {
-    const { isIdle, isRead, isSlow } = this.pacer;
+    const { isIdle, isRead, isSlow } = this.queue;
     return this.isDormant || isIdle || (this.#captions !== undefined && isRead && !isSlow);
   }
 
@@ -110,9 +110,9 @@ export class LiveTour implements Flow {
 
   /** True if a step has played its sentence. A routine request is slower than its sentence, which stays until the answer. */
   get isAtEnd(): boolean {
-    const { pacer } = this;
-    const isUnderWay = pacer.fact?.kind === "routine" && this.#request && !pacer.hasWaitingFacts;
-    return pacer.isAtEnd && (!isUnderWay || this.#delaysAction);
+    const { queue } = this;
+    const isUnderWay = queue.fact?.kind === "routine" && this.#request && !queue.hasWaitingFacts;
+    return queue.isAtEnd && (!isUnderWay || this.#delaysAction);
   }
 
   /** The time of the next action, or the latest time of the next caption. */
@@ -133,7 +133,7 @@ export class LiveTour implements Flow {
   /** True if followed messages or the election timers lead to the next sentence. */
   get isWorthWatching(): boolean {
     const view = this.#uses.live.frame?.view;
-    return this.pacer.isSlow || (view !== undefined && lacksLeader(view) && !this.#isQuiet);
+    return this.queue.isSlow || (view !== undefined && lacksLeader(view) && !this.#isQuiet);
   }
 
   /** True if the narrator has explained everything that has occurred. */
@@ -154,13 +154,13 @@ export class LiveTour implements Flow {
   }
 
   get #isQuiet(): boolean {
-    const { isRead, isUpToDate } = this.pacer;
+    const { isRead, isUpToDate } = this.queue;
     return isRead && isUpToDate && this.#uses.pace.quiet.hasLasted(this.#electionTimeoutUs);
   }
 
   /** True if a message that the reader should follow may leave at any time. */
   get #isBusy(): boolean {
-    if (this.#captions && !this.pacer.mayFollow) {
+    if (this.#captions && !this.queue.mayFollow) {
       return false;
     }
     const hasWorkload = this.#uses.live.frame?.view.workload.operations_per_second;
@@ -174,7 +174,7 @@ export class LiveTour implements Flow {
   }
 
   get delaysHalt(): boolean {
-    return this.#captions !== undefined && !this.pacer.isRead;
+    return this.#captions !== undefined && !this.queue.isRead;
   }
 
   /** A reader often acts while time stands at an event. That event must get its sentence before the recorded action. */
@@ -187,10 +187,10 @@ export class LiveTour implements Flow {
   after(us: number, elapsedMs: number, speed: number): number | undefined {
     const { store, status, pace } = this.#uses;
     const { statusLine } = store.state;
-    const { pacer } = this;
-    const { isRead } = pacer;
+    const { queue } = this;
+    const { isRead } = queue;
     if (statusLine && statusLine.kind !== "moment" && !isRead) {
-      // A message covers the tour's sentence on a small screen, so it is read first.
+      // A message covers the narrator's sentence on a small screen, so it is read first.
       const shownMs = store.platform.nowMs() - status.sinceMs;
       if (statusLine.kind !== "start" && shownMs < readingMs(statusLine.text)) {
         this.#isBlocked = true;
@@ -200,19 +200,19 @@ export class LiveTour implements Flow {
     }
     this.hurry.plan(us, elapsedMs, speed);
     const stepUs = this.#isBusy ? us + BUSY_STEP_US : Infinity;
-    const pacedUs = pacer.after(us, elapsedMs, speed, Math.min(pace.hurriesToUs, stepUs));
+    const pacedUs = queue.after(us, elapsedMs, speed, Math.min(pace.hurriesToUs, stepUs));
     // No sentence slows the way to a caption's next message, which must be seen from its start.
     const mayMiss = this.#captions && (!isRead || pace.hurriesToUs > 0);
     const untilUs = mayMiss ? Math.min(pacedUs, stepUs) : pacedUs;
     // A recorded action must not cut a sentence short, as only the reader may.
     this.#delaysAction = !isRead && untilUs >= this.#run.nextActionUs;
-    this.#isBlocked = this.#delaysAction && pacer.isReading && !pacer.isAtEnd;
+    this.#isBlocked = this.#delaysAction && queue.isReading && !queue.isAtEnd;
     return this.#delaysAction ? undefined : untilUs;
   }
 
   /** Counts the shown sentence as read. */
   endReading(): void {
-    this.pacer.endReading();
+    this.queue.endReading();
     this.#updatesSlide = false;
   }
 
@@ -228,7 +228,7 @@ export class LiveTour implements Flow {
   changed(): void {
     const view = this.#uses.live.frame?.view;
     // These facts were true in the last frame, so they can still be read under “Narration”.
-    for (const fact of this.pacer.interrupt()) {
+    for (const fact of this.queue.interrupt()) {
       this.#record(fact, view);
     }
     this.isDormant = false;
@@ -248,21 +248,21 @@ export class LiveTour implements Flow {
 
   observe({ view }: Frame, notices: readonly Notice[]): void {
     if (this.isDormant && !notices.some((notice) => this.stopsAt(notice))) {
-      this.pacer.pass(view);
+      this.queue.pass(view);
     } else {
       this.#report(view, notices);
     }
-    const { pacer, slide } = this;
-    this.#updatesSlide &&= pacer.isReading;
+    const { queue, slide } = this;
+    this.#updatesSlide &&= queue.isReading;
     if (slide) {
       slide.untilEvents = view.events;
     }
-    if (slide && pacer.fact && this.#updatesSlide) {
-      Object.assign(slide, this.#pictureOf(pacer.fact, view));
+    if (slide && queue.fact && this.#updatesSlide) {
+      Object.assign(slide, this.#pictureOf(queue.fact, view));
     }
     const caption = this.#captionGoal;
     if (caption) {
-      this.hurry.aim(caption, pacer.isRead && pacer.isUpToDate && !pacer.isSlow);
+      this.hurry.aim(caption, queue.isRead && queue.isUpToDate && !queue.isSlow);
     } else {
       const mayHurry = this.#owner.room()?.line === "reserved" && this.#isQuiet;
       this.hurry.aim(mayHurry ? actionGoal(this.#run) : undefined);
@@ -270,35 +270,35 @@ export class LiveTour implements Flow {
   }
 
   #report(view: View, notices: readonly Notice[]): void {
-    const { pacer, waits } = this;
-    const { fact, begun } = pacer;
+    const { queue, waits } = this;
+    const { fact, begun } = queue;
     this.#run.enter((world) =>
       this.#advance(world, view, this.#hasBegun ? notices : noticesAtStart(world, notices)),
     );
-    const isFree = !this.#request && !this.#note && pacer.isRead;
+    const isFree = !this.#request && !this.#note && queue.isRead;
     this.isDormant =
-      isFree && pacer.isUpToDate && !this.#captions && this.#faults?.isOver !== false;
+      isFree && queue.isUpToDate && !this.#captions && this.#faults?.isOver !== false;
     const hasEnded = this.#captions
-      ? this.#captions.isOver && pacer.isRead
-      : isFree && !this.#faults?.isRepairing && pacer.fact && KINDS[pacer.fact.kind].endsStory;
-    this.waits = !this.isDormant && !pacer.isIdle && !hasEnded;
-    if (pacer.fact && pacer.fact !== fact) {
+      ? this.#captions.isOver && queue.isRead
+      : isFree && !this.#faults?.isRepairing && queue.fact && KINDS[queue.fact.kind].endsStory;
+    this.waits = !this.isDormant && !queue.isIdle && !hasEnded;
+    if (queue.fact && queue.fact !== fact) {
       this.#spokeUs = view.now_us;
-      this.#record(pacer.fact, view, pacer.begun > begun);
+      this.#record(queue.fact, view, queue.begun > begun);
     }
     if (view.violation && !this.delaysHalt) {
       this.#uses.pace.remove(this);
-    } else if (pacer.fact !== fact || this.waits !== waits) {
+    } else if (queue.fact !== fact || this.waits !== waits) {
       this.#owner.changed();
     }
   }
 
   #advance(world: Simulation, view: View, notices: readonly Notice[]): void {
-    const { pacer } = this;
+    const { queue } = this;
     const hasNews = notices.some((notice) => isMilestone(notice) || actionIn(notice));
     if (hasNews && !this.waits && !this.#captions) {
       // The last sentence has stayed as the outcome, and is now out of date.
-      pacer.dismiss();
+      queue.dismiss();
     }
     this.#chooseCaptions(view, notices);
     this.#chooseRequest(view, notices);
@@ -308,14 +308,14 @@ export class LiveTour implements Flow {
     if (this.#request || notices.some(actionIn)) {
       this.#note = undefined;
     }
-    pacer.observe(world, view, notices, this.#reporters);
+    queue.observe(world, view, notices, this.#reporters);
     if (this.#request?.isOver) {
       this.#request = undefined;
       if (!this.#captions) {
         this.#topics.add(this.#topic, view.events);
       }
     }
-    if (pacer.isRead && !this.#request && (!this.#note?.isPending || pacer.isIdle)) {
+    if (queue.isRead && !this.#request && (!this.#note?.isPending || queue.isIdle)) {
       this.#chooseNote(world, view);
     }
   }
@@ -327,24 +327,24 @@ export class LiveTour implements Flow {
 
   /** Adds a note to the sentence that has been read, if one fits and is new. */
   #chooseNote(world: Simulation, view: View): void {
-    const { pacer } = this;
-    const notes = pacer.fact && this.#faults ? notesAfter(pacer.fact, world, view) : [];
+    const { queue } = this;
+    const notes = queue.fact && this.#faults ? notesAfter(queue.fact, world, view) : [];
     const note = notes.find(({ kind }) => !this.#topics.has(kind));
     const hadNote = this.#note !== undefined;
     this.#note = note && new NoteReporter(note);
     if (note) {
       this.#topics.add(note.kind, view.events);
-    } else if (pacer.fact && "operation" in pacer.fact) {
-      pacer.dismiss();
+    } else if (queue.fact && "operation" in queue.fact) {
+      queue.dismiss();
     }
     if (note || hadNote) {
-      pacer.interrupt();
-      pacer.observe(world, view, [], this.#reporters);
+      queue.interrupt();
+      queue.observe(world, view, [], this.#reporters);
     }
   }
 
   #chooseCaptions(view: View, notices: readonly Notice[]): void {
-    const { pacer } = this;
+    const { queue } = this;
     const { room } = this.#owner;
     const steps =
       room()?.line === "reserved" ? captionsAt(this.#uses.store.state, view.events) : [];
@@ -355,14 +355,14 @@ export class LiveTour implements Flow {
       // In the middle of a run, the current caption has been on screen already.
       const current = (shown || view.now_us > 0) && this.#captions.resume(shown);
       if (current) {
-        pacer.resume(current);
+        queue.resume(current);
       }
     }
     // A figure stands at the end of its last caption, and must get no other sentence there.
     const endUs = this.#captions?.endUs ?? Infinity;
     const isPast = view.now_us > endUs || (view.now_us === endUs && notices.some(actionIn));
-    if (this.#captions && (steps.length === 0 || (isPast && pacer.isRead))) {
-      pacer.drop(({ kind }) => kind === "caption");
+    if (this.#captions && (steps.length === 0 || (isPast && queue.isRead))) {
+      queue.drop(({ kind }) => kind === "caption");
       // The muted reporters take their facts for told.
       this.#captions = undefined;
       this.#faults = undefined;
@@ -384,7 +384,7 @@ export class LiveTour implements Flow {
     const isOvertaken = client.queued > 0 && isViable(view, view.leader) && !followed?.hasWaited;
     if (this.#request && (isOvertaken || !followed)) {
       this.#request = undefined;
-      this.pacer.drop((fact) => "operation" in fact);
+      this.queue.drop((fact) => "operation" in fact);
     }
     if (followed || isOvertaken) {
       return;
@@ -436,7 +436,7 @@ export class LiveTour implements Flow {
   }
 
   #pictureOf(fact: Fact, { events, now_us }: View) {
-    const { followedMessages } = this.pacer;
+    const { followedMessages } = this.queue;
     return { fact, moment: { events, at_us: now_us }, followedMessages };
   }
 }
@@ -460,7 +460,7 @@ function muted(reporter: Reporter): Reporter {
   };
 }
 
-/** A tour may begin right after an event, as a link to the moment of a crash does. It then reports that event too. */
+/** The flow may begin right after an event, as a link to the moment of a crash does. It then reports that event too. */
 function noticesAtStart(world: Simulation, unseen: readonly Notice[]): Notice[] {
   const all = world.recent(world.nowUs);
   // An action may have made the events before it untrue.

@@ -1,4 +1,4 @@
-/** Makes the sentence for each fact of a tour. */
+/** Makes the sentence for each of the narrator's facts. */
 
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Notice } from "../../../../pkg/raftarium.js";

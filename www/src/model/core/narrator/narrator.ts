@@ -1,6 +1,6 @@
 /**
  * Decides whether time waits for the narrator, and publishes the narrator's line. There is one rule: below 1×, time
- * waits for the visible sentence while the switch is on, unless the reader has skipped. A tour changes only the pace
+ * waits for the visible sentence while the switch is on, unless the reader has skipped. The narrator changes only the pace
  * and what the stage stresses, so the run is the same with and without it.
  */
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
@@ -13,25 +13,25 @@ import { isSlowMotion } from "../speed.js";
 import type { State } from "../state.js";
 import { captionsAt } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { NarratorFlow } from "./flow.js";
 import { lineOf } from "./line.js";
-import { LiveTour } from "./live.js";
 import { Topics } from "./notes.js";
-import type { Pacer } from "./pacer.js";
 import { captionedEndUs, captionGoal, hasSettled } from "./plot.js";
 import { Replay } from "./replay.js";
 import { Review } from "./review.js";
+import type { SentenceQueue } from "./sentence-queue.js";
 import { SentenceStep } from "./sentence-step.js";
 import { Skipping } from "./skipping.js";
 import { type Slide, toldUntil } from "./told.js";
 import { Voice } from "./voice.js";
 
-type TourState = "unattended" | "explaining" | "skipped" | "scripted" | "moved" | "replaying";
+type NarratorState = "unattended" | "explaining" | "skipped" | "scripted" | "moved" | "replaying";
 
 /** The reader causes `play`, `act`, `skip` and `replay`. A script's action is `script`. A seek or a new run is a `move`. */
-type TourEvent = "play" | "act" | "skip" | "script" | "move" | "replay" | "replayed";
+type NarratorEvent = "play" | "act" | "skip" | "script" | "move" | "replay" | "replayed";
 
 /** An event that a state does not list leaves that state unchanged. */
-const TRANSITIONS: Record<TourState, Partial<Record<TourEvent, TourState>>> = {
+const TRANSITIONS: Record<NarratorState, Partial<Record<NarratorEvent, NarratorState>>> = {
   // An embedded cluster begins here. It keeps its host's timing, and is silent.
   unattended: { play: "explaining", act: "explaining", replay: "replaying" },
   explaining: { skip: "skipped", script: "scripted", replay: "replaying" },
@@ -50,7 +50,7 @@ const TRANSITIONS: Record<TourState, Partial<Record<TourEvent, TourState>>> = {
 };
 
 /** The room that an element has for the line. */
-export interface TourRoom {
+export interface NarratorRoom {
   /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */
   readonly line: "reserved" | "on_demand" | "none";
   /** True if the line has room for a text. By default, it has room for any. */
@@ -65,14 +65,14 @@ export interface TourRoom {
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions" | "time">;
 
-export class Tour {
+export class Narrator {
   /** The room is undefined in a lesson, whose guide does the explaining. */
-  room: TourRoom | undefined;
+  room: NarratorRoom | undefined;
   readonly voice: Voice;
   readonly #uses: Needs;
   readonly #topics = new Topics();
-  #state: TourState = "unattended";
-  #live: LiveTour | undefined;
+  #state: NarratorState = "unattended";
+  #flow: NarratorFlow | undefined;
   #skipping: Skipping | undefined;
   #review: Review | undefined;
   /** The moment that the run had reached before the latest action. */
@@ -91,9 +91,9 @@ export class Tour {
     });
   }
 
-  /** The pacer of the tour or of its replay, until nothing is left to explain. */
-  get pacer(): Pacer | undefined {
-    return this.#replay?.replay.pacer ?? (this.#live?.isDormant ? undefined : this.#live?.pacer);
+  /** The sentences of the live run or of its replay, until nothing is left to explain. */
+  get queue(): SentenceQueue | undefined {
+    return this.#replay?.replay.queue ?? (this.#flow?.isDormant ? undefined : this.#flow?.queue);
   }
 
   /** The sentence that “Step back” or “Step forward” has brought back. */
@@ -112,9 +112,9 @@ export class Tour {
     return this.room?.line === "reserved" && this.isOn;
   }
 
-  /** True while the tour hurries too fast for single messages to be seen. */
+  /** True while time hurries too fast for single messages to be seen. */
   get isFast(): boolean {
-    return (this.#live ?? this.#skipping)?.hurry.isFast ?? false;
+    return (this.#flow ?? this.#skipping)?.hurry.isFast ?? false;
   }
 
   /** Plays the next sentence and pauses at its end, or returns to one. Returns false if the narrator cannot speak. */
@@ -137,18 +137,18 @@ export class Tour {
     // A reader who watches a paused picture, or who presses again, has had the sentence that is on screen.
     const isCovered = statusLine !== undefined && statusLine.kind !== "moment";
     const hasRead = (isRushed || !pace.playing) && !isCovered;
-    const before = this.#live ?? review?.resume();
-    const had = hasRead ? before?.pacer.begun : undefined;
+    const before = this.#flow ?? review?.resume();
+    const had = hasRead ? before?.queue.begun : undefined;
     this.on("act");
     this.#applyRule(true);
     live.loop?.drawNow();
-    const tour = this.#live;
-    if (!tour || run !== live.run || live.frame?.view.violation) {
+    const flow = this.#flow;
+    if (!flow || run !== live.run || live.frame?.view.violation) {
       return false;
     }
-    const finishes = tour.pacer.isReading && tour.pacer.begun !== had;
+    const finishes = flow.queue.isReading && flow.queue.begun !== had;
     const figureEndUs = this.#hasRested ? Infinity : this.#figureEndUs;
-    const step = new SentenceStep(this.#uses, run, tour, { finishes, isRushed, figureEndUs });
+    const step = new SentenceStep(this.#uses, run, flow, { finishes, isRushed, figureEndUs });
     status.clear();
     pace.enter({ kind: "step", step });
     return true;
@@ -159,7 +159,7 @@ export class Tour {
     // The sentence of a replay is not one of the run's.
     this.on("replayed");
     const shown = this.#review?.isShownIn(run) ? this.#review : undefined;
-    const review = shown ?? new Review(this.#uses, run, this.#live, this.#topics);
+    const review = shown ?? new Review(this.#uses, run, this.#flow, this.#topics);
     this.#walk(review, () => review.back());
   }
 
@@ -183,7 +183,7 @@ export class Tour {
     this.on("act");
   }
 
-  on(event: TourEvent): void {
+  on(event: NarratorEvent): void {
     const next = TRANSITIONS[this.#state][event];
     const lacksLine = next && event === "play" && this.room?.line !== "reserved";
     this.#state = lacksLine ? "scripted" : (next ?? this.#state);
@@ -248,11 +248,11 @@ export class Tour {
       this.#review = undefined;
       this.#publish();
     }
-    if (this.#live && !waits) {
-      pace.remove(this.#live);
-    } else if (!this.#live && waits && hasNews && run && !seeking) {
-      this.#live = review?.resume() ?? this.#newTour(run, review?.slide);
-      pace.add(this.#live);
+    if (this.#flow && !waits) {
+      pace.remove(this.#flow);
+    } else if (!this.#flow && waits && hasNews && run && !seeking) {
+      this.#flow = review?.resume() ?? this.#newFlow(run, review?.slide);
+      pace.add(this.#flow);
     }
     if (this.#skipping && !hurries) {
       pace.remove(this.#skipping);
@@ -264,25 +264,25 @@ export class Tour {
     }
   }
 
-  #newTour(run: RunningWorld, shown: Slide | undefined): LiveTour {
+  #newFlow(run: RunningWorld, shown: Slide | undefined): NarratorFlow {
     const { pace } = this.#uses;
     const owner = {
       room: () => this.room,
       changed: () => this.#publish(),
       ended: () => {
-        this.#live = undefined;
+        this.#flow = undefined;
         if (pace.step) {
           pace.continueAs({ kind: "playing" });
         }
         this.#publish();
       },
     };
-    return new LiveTour(this.#uses, run, this.#topics, owner, shown?.fact);
+    return new NarratorFlow(this.#uses, run, this.#topics, owner, shown?.fact);
   }
 
   #publish(): void {
     const { store, live } = this.#uses;
-    const line = lineOf(store.state, this.room, this.#live, this.#replay?.replay, this.slide?.fact);
+    const line = lineOf(store.state, this.room, this.#flow, this.#replay?.replay, this.slide?.fact);
     if (line?.text !== store.state.line?.text || line?.kind !== store.state.line?.kind) {
       store.set({ line });
       // The stage marks what the line names, and a paused one has been drawn already.
@@ -299,7 +299,7 @@ export class Tour {
     if (this.room && this.#state !== "unattended") {
       this.voice.follow(notices);
     }
-    if (this.room?.line === "on_demand" && this.#live?.isDormant) {
+    if (this.room?.line === "on_demand" && this.#flow?.isDormant) {
       this.on("script");
     }
     this.#applyRule();
@@ -338,8 +338,8 @@ export class Tour {
   get #isAtEnd(): boolean {
     const { store, live, pace } = this.#uses;
     const { run, frame } = live;
-    const tour = this.#live;
-    const isRead = tour ? tour.pacer.isRead : this.#skipping !== undefined;
+    const flow = this.#flow;
+    const isRead = flow ? flow.queue.isRead : this.#skipping !== undefined;
     if (!isRead || this.#hasRested || !pace.playing || !run || !frame || !this.#mayEnd) {
       return false;
     }
@@ -349,7 +349,7 @@ export class Tour {
     }
     return (
       view.now_us >= this.#figureEndUs ||
-      (hasSettled(run, view, pace.quiet) && (tour?.isFinished ?? true))
+      (hasSettled(run, view, pace.quiet) && (flow?.isFinished ?? true))
     );
   }
 
@@ -384,7 +384,7 @@ export class Tour {
         return undefined;
       },
       get isWaiting() {
-        return replay.pacer.isWaiting;
+        return replay.queue.isWaiting;
       },
       observe: () => (replay.isOver ? this.on("replayed") : this.#publish()),
       changed: () => this.on("replayed"),
@@ -428,7 +428,7 @@ export class Tour {
     const isCovered = after.playing && after.statusLine && changes("statusLine");
     if (this.#replay && (isCovered || after.opened || changes("speed", "stageMode", "failure"))) {
       this.on("replayed");
-    } else if (this.pacer && after.playing && !before.playing) {
+    } else if (this.queue && after.playing && !before.playing) {
       status.clear();
     }
     if (changes("speed", "hasHostSpeed", "failure") || (this.#review && changes("playing"))) {

@@ -5,7 +5,7 @@ import { readingMs } from "../../../base/text/reading.js";
 import { joined } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
 import { holdsTime, type Line } from "./line.js";
-import { isRecount } from "./pacer.js";
+import { isRecount } from "./sentence-queue.js";
 import { outcomeText } from "./sentences.js";
 
 /** If time does not wait, two announcements are at least this far apart, */

@@ -1,7 +1,7 @@
 /** The list of the sentences that were told, for “Narration” and for “Step back”. */
 import type { When } from "../events.js";
 import type { Fact, MessageInFlight } from "./facts.js";
-import { isRecount } from "./pacer.js";
+import { isRecount } from "./sentence-queue.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;

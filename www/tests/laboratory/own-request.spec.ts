@@ -1,9 +1,9 @@
 /** The user's own request, shown hop by hop. */
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
-import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { tourPicture } from "../../src/model/describe/tour-picture.js";
+import { narratorPicture } from "../../src/model/describe/narrator-picture.js";
 import { violations } from "../access/axe.js";
 import { button, embed } from "../arrangement/embed.js";
 import { call, choose, clickOnStage, expect, nextFrames, runFor } from "../cluster.js";
@@ -29,18 +29,18 @@ function begin(lab: Laboratory, scenario = "first-election"): void {
   lab.controller.play();
 }
 
-/** Plays to the end of the tour, and returns the wall time of each sentence about the request. */
+/** Plays until the narrator is done, and returns the wall time of each sentence about the request. */
 function watch(lab: Laboratory): Map<string, number> {
   const times = new Map<string, number>();
-  for (let frame = 0; lab.controller.tour.pacer && frame < 1000; frame += 1) {
+  for (let frame = 0; lab.controller.narrator.queue && frame < 1000; frame += 1) {
     lab.drawFrame(50);
     const fact = lab.controller.state.line?.fact;
-    const [text] = fact && "operation" in fact ? textsIn(lab.render(RaftNow), "p") : [];
+    const [text] = fact && "operation" in fact ? textsIn(lab.render(RaftNarratorLine), "p") : [];
     if (text) {
       times.set(text, (times.get(text) ?? 0) + 50);
     }
   }
-  expect(lab.controller.tour.pacer, "the tour ends").toBeUndefined();
+  expect(lab.controller.narrator.queue, "the narrator is done").toBeUndefined();
   return times;
 }
 
@@ -70,10 +70,13 @@ test("the request's messages are lit, and the heartbeats beside them are faint",
   begin(lab);
   lab.submit(PUT);
   lab.drawFrame();
-  const { run, frame, tour } = lab.controller;
+  const { run, frame, narrator } = lab.controller;
   const setting = { parts: undefined, reducedMotion: false };
   const picture =
-    run && frame && tour.pacer && tourPicture(tour.pacer)(lab.controller, run, frame, setting);
+    run &&
+    frame &&
+    narrator.queue &&
+    narratorPicture(narrator.queue)(lab.controller, run, frame, setting);
   const looks = picture?.scene.messages.map(
     (it) => `${it.kind} ${picture.look.spotlight?.lights(it)} ${it.opacity === 1}`,
   );
@@ -126,7 +129,7 @@ test("a put in a minority says what it lacks, in the line or else in the form", 
     "R2 cannot commit entry 2: it counts only 2 of 3 needed copies.",
   );
   expect(lab.answer).not.toContain("copies");
-  lab.controller.tour.on("skip");
+  lab.controller.narrator.on("skip");
   expectUsualSpeed(lab);
   expect(lab.answer).toContain("R2 has 2 of 3 needed copies.");
 });
@@ -188,7 +191,9 @@ function eventsOf({ controller }: Laboratory): unknown[] {
   return events;
 }
 
-test("a tour changes neither the run, nor its link, nor the host's events", async ({ lab }) => {
+test("the narrator changes neither the run, nor its link, nor the host's events", async ({
+  lab,
+}) => {
   const outcomes = [];
   for (const isWanted of [true, false]) {
     begin(lab);
@@ -212,7 +217,7 @@ test("a replay shows the same hops, also in an opened link, and changes nothing"
   const outcome = () => [lab.digest, lab.simulation.tree(), lab.controller.playing, lab.answer];
   const before = outcome();
   const events = eventsOf(lab);
-  lab.controller.tour.startReplay();
+  lab.controller.narrator.startReplay();
   expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.map((hop) => `Replay: ${hop}`));
   expect(outcome()).toEqual(before);
   expect(events).toEqual([]);
@@ -223,7 +228,7 @@ test("a replay shows the wait, and the attempt that succeeded", ({ lab }) => {
   lab.controller.apply({ partition: { groups: [[1, 2]] } });
   lab.submit(PUT);
   lab.goTo(5_000_000);
-  lab.controller.tour.startReplay();
+  lab.controller.narrator.startReplay();
   expect([...watch(lab).keys()].join("\n")).toMatch(
     /R2 cannot commit.*R([345]) appends.*R\1 commits.*R\1 sends you/s,
   );
@@ -238,7 +243,7 @@ test("a replay skips a long wait, up to the repair", ({ lab }) => {
   lab.goTo(20_000_000);
   lab.controller.apply({ restart: { replica: 1 } });
   lab.goTo(23_000_000);
-  lab.controller.tour.startReplay();
+  lab.controller.narrator.startReplay();
   expect(
     read(lab)
       .map(({ fact }) => fact.kind)
@@ -251,16 +256,16 @@ test("a lost answer is named, and the replay commits the put only once", ({ lab 
   lab.submit(PUT);
   lab.playUntil(() => lab.controller.state.line?.fact?.kind === "answer");
   lab.controller.apply({
-    drop: { message: lab.controller.tour.pacer?.followedMessages[0]?.id ?? 0 },
+    drop: { message: lab.controller.narrator.queue?.followedMessages[0]?.id ?? 0 },
   });
   expect(read(lab, "lost").at(-1)?.fact).toMatchObject({ kind: "lost", replica: 2 });
   expect(lab.answer).toContain("A message was lost");
   lab.goTo(3_000_000);
-  lab.controller.tour.startReplay();
+  lab.controller.narrator.startReplay();
   expect(watch(lab).get(`Replay: ${HOPS_OF_PUT[4]}`)).toBeLessThan(3000);
 });
 
-test("one press skips a tour, one replays it, and a setting turns it off", async ({
+test("one press skips an explanation, one replays it, and a setting turns it off", async ({
   sharedPage: page,
 }) => {
   const cluster = await embed(page, "phone");

@@ -3,7 +3,7 @@ import type { Uses } from "../modules.js";
 import type { Step } from "../pace.js";
 import type { Frame } from "../session.js";
 import type { RunningWorld } from "../world/running-world.js";
-import type { LiveTour } from "./live.js";
+import type { NarratorFlow } from "./flow.js";
 
 interface Options {
   /** True if the sentence that is being read is the step's own. */
@@ -18,7 +18,7 @@ export class SentenceStep implements Step {
   isOver = false;
   readonly #uses: Uses<"pace">;
   readonly #run: RunningWorld;
-  readonly #tour: LiveTour;
+  readonly #flow: NarratorFlow;
   readonly #options: Options;
   /** The number of sentences that had begun before this step's own. */
   #before: number;
@@ -29,21 +29,21 @@ export class SentenceStep implements Step {
   /** True while the step only makes sure that nothing follows, which the reader need not watch. */
   #isSearching = false;
 
-  constructor(uses: Uses<"pace">, run: RunningWorld, tour: LiveTour, options: Options) {
+  constructor(uses: Uses<"pace">, run: RunningWorld, flow: NarratorFlow, options: Options) {
     this.#uses = uses;
     this.#run = run;
-    this.#tour = tour;
+    this.#flow = flow;
     this.#options = options;
-    this.#before = tour.pacer.begun - Number(options.finishes);
+    this.#before = flow.queue.begun - Number(options.finishes);
     this.#fromUs = run.now.at_us;
     this.#plan();
     if (!options.finishes) {
-      tour.endReading();
+      flow.endReading();
     }
   }
 
   get hasSentence(): boolean {
-    return this.#tour.pacer.begun > this.#before;
+    return this.#flow.queue.begun > this.#before;
   }
 
   get hurriesToUs(): number {
@@ -56,33 +56,33 @@ export class SentenceStep implements Step {
   }
 
   observe({ nowUs }: Frame): void {
-    const tour = this.#tour;
+    const flow = this.#flow;
     // A halt would cover the captions that have not been shown yet.
-    tour.pacer.holdsEnd = this.hasSentence && !this.#uses.pace.isHalting;
+    flow.queue.holdsEnd = this.hasSentence && !this.#uses.pace.isHalting;
     if (this.hasSentence) {
-      this.isOver = tour.isAtEnd || !tour.waits;
+      this.isOver = flow.isAtEnd || !flow.waits;
     } else {
       const isLast = this.#plan();
-      this.#isSearching = isLast && !tour.isWorthWatching;
+      this.#isSearching = isLast && !flow.isWorthWatching;
       this.isOver = nowUs >= this.#endUs;
     }
   }
 
   /** An action has cut the sentence short, so the step plays the action's own. */
   changed(): void {
-    this.#before = this.#tour.pacer.begun;
+    this.#before = this.#flow.queue.begun;
     this.#fromUs = this.#run.now.at_us;
     this.#isSearching = false;
     this.#plan();
   }
 
   ended(): void {
-    this.#tour.pacer.holdsEnd = false;
+    this.#flow.queue.holdsEnd = false;
   }
 
   /** Sets the end of the wait. Returns true if no caption or action is left. */
   #plan(): boolean {
-    const { nextUs, silenceUsMax } = this.#tour;
+    const { nextUs, silenceUsMax } = this.#flow;
     this.#fromUs = nextUs < Infinity ? nextUs : this.#fromUs;
     this.#endUs = Math.min(this.#fromUs + silenceUsMax, this.#options.figureEndUs);
     return nextUs === Infinity;

@@ -1,14 +1,14 @@
-/** Makes the picture of a frame during a tour, with the signs that the lessons use. */
+/** Makes the picture of a frame while the narrator speaks, with the signs that the lessons use. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import type { MessageKind, View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
+import type { Fact, MessageInFlight } from "../core/narrator/facts.js";
+import { holdsTime } from "../core/narrator/line.js";
+import type { SentenceQueue } from "../core/narrator/sentence-queue.js";
 import { FIRST_SPEED } from "../core/speed.js";
-import type { Fact, MessageInFlight } from "../core/tour/facts.js";
-import { holdsTime } from "../core/tour/line.js";
-import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
 /** The opacity of the messages that do not belong to the sentence. */
@@ -30,12 +30,15 @@ class MessageSpotlight extends Spotlight {
 }
 
 /** Returns the way in which the shown frame is described. */
-export function pictureFor({ tour, state }: Pick<Controller, "tour" | "state">): DescribeFrame {
-  const { pacer, slide } = tour;
-  const told = slide ? { ...slide, isRead: false } : pacer?.isIdle ? undefined : pacer;
+export function pictureFor({
+  narrator,
+  state,
+}: Pick<Controller, "narrator" | "state">): DescribeFrame {
+  const { queue, slide } = narrator;
+  const told = slide ? { ...slide, isRead: false } : queue?.isIdle ? undefined : queue;
   // A caption may be about the heartbeats or the workload, so it dims them only beside a followed message.
   const isPlain = told?.fact?.kind === "caption" && told.followedMessages.length === 0;
-  return told && !isPlain && holdsTime(state.line) ? tourPicture(told) : markedPicture;
+  return told && !isPlain && holdsTime(state.line) ? narratorPicture(told) : markedPicture;
 }
 
 const markedPicture: DescribeFrame = (playback, ...rest) => {
@@ -44,17 +47,17 @@ const markedPicture: DescribeFrame = (playback, ...rest) => {
   return { scene, look: names.length > 0 ? { ...look, marks: new Spotlight(names, 1) } : look };
 };
 
-export function tourPicture(
-  pacer: Pick<Pacer, "fact" | "isRead" | "followedMessages">,
+export function narratorPicture(
+  queue: Pick<SentenceQueue, "fact" | "isRead" | "followedMessages">,
 ): DescribeFrame {
-  const { fact, isRead } = pacer;
+  const { fact, isRead } = queue;
   // Among the many ballots of a split vote, a refusal's sentence means only one.
   const followedMessages =
     fact?.kind === "refusal" && !isRead
-      ? pacer.followedMessages.filter(
+      ? queue.followedMessages.filter(
           ({ from, to }) => from === fact.voter && to === fact.candidate,
         )
-      : pacer.followedMessages;
+      : queue.followedMessages;
   const isWaiting = isRead && followedMessages.length === 0;
   return ({ state }, run, frame, setting) => {
     // A replay is slow, whatever speed the cluster has.

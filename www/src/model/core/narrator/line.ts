@@ -13,12 +13,12 @@ import type { State } from "../state.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
+import type { NarratorFlow } from "./flow.js";
 import { marksIn, marksOf } from "./kinds.js";
-import type { LiveTour } from "./live.js";
+import type { NarratorRoom } from "./narrator.js";
 import { captionsEndUs } from "./plot.js";
 import type { Replay } from "./replay.js";
 import { factText, outcomeText } from "./sentences.js";
-import type { TourRoom } from "./tour.js";
 
 /** An outcome displaces the headline for this much wall time. */
 const FRESH_MS = 4000;
@@ -47,13 +47,13 @@ export function holdsTime(line: Line | undefined): boolean {
 
 export function lineOf(
   state: State,
-  room: TourRoom | undefined,
-  tour: LiveTour | undefined,
+  room: NarratorRoom | undefined,
+  flow: NarratorFlow | undefined,
   replay: Replay | undefined,
   recalled: Fact | undefined,
 ): Line | undefined {
-  const fact = (replay ?? tour)?.pacer.fact ?? recalled;
-  if (fact && (replay || recalled || tour?.waits)) {
+  const fact = (replay ?? flow)?.queue.fact ?? recalled;
+  if (fact && (replay || recalled || flow?.waits)) {
     const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
     return { kind, text: factText(fact), names: marksOf(fact), fact };
   }
@@ -84,7 +84,7 @@ function subjectText(
   state: State,
   run: RunningWorld,
   view: View,
-  room: TourRoom,
+  room: NarratorRoom,
 ): string | undefined {
   const { story, title, timing } = run.scenario;
   // A run that was made by hand still has the title and the captions of the scenario with which it began.

@@ -1,4 +1,4 @@
-/** The facts that a tour can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
+/** The facts that the narrator can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
 
 import type {
   Action,
