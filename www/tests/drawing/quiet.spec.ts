@@ -130,6 +130,6 @@ test("a cluster gets no frame while it is paused, at rest or hidden", ({ lab }) 
   expect(screen.pass(5), "hidden").toHaveLength(0);
   controller.session.see(true);
   screen.pass(90);
-  expect(controller.state.isResting).toBe(true);
+  expect(controller.state.hasEnded).toBe(true);
   expect(screen.pass(5), "at rest").toHaveLength(0);
 });

@@ -2,7 +2,7 @@
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { marksIn } from "../../src/model/core/narrator/kinds.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { captionsAt } from "../../src/model/core/time/narration.js";
+import { captionsAt } from "../../src/model/core/time/captions.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
@@ -203,6 +203,6 @@ test("a figure ends on its last caption, within five seconds of its being read",
     for (let frame = 0; frame < 50; frame += 1) {
       lab.drawFrame();
     }
-    expect([controller.state.isResting, controller.state.line?.text], name).toEqual([true, last]);
+    expect([controller.state.hasEnded, controller.state.line?.text], name).toEqual([true, last]);
   }
 });

@@ -25,7 +25,7 @@ function begin(lab: Laboratory, scenario = "first-election", us = 1_000_000): vo
 function press(lab: Laboratory): { kind: Fact["kind"] | undefined; seconds: number } {
   const { controller } = lab;
   const startMs = controller.platform.nowMs();
-  COMMANDS.nextChange.run(controller);
+  COMMANDS.stepForward.run(controller);
   for (let frames = 0; frames === 0 || controller.playing; frames += 1) {
     if (frames > FRAMES_MAX) {
       throw new Error("The press never ends.");
@@ -47,7 +47,7 @@ function pressUntil(lab: Laboratory, last: Fact["kind"]): string[] {
 }
 
 function pressBack(lab: Laboratory): number {
-  COMMANDS.previousChange.run(lab.controller);
+  COMMANDS.stepBack.run(lab.controller);
   lab.drawFrame();
   return lab.view.events;
 }
@@ -85,9 +85,9 @@ test("a put at a stale leader and its repair take at most 30 presses", ({ lab })
 test("a second press goes on to the next sentence at once, and skips none", ({ lab }) => {
   begin(lab);
   lab.apply(CRASH);
-  COMMANDS.nextChange.run(lab.controller);
+  COMMANDS.stepForward.run(lab.controller);
   const kinds = [1, 2, 3].map(() => {
-    COMMANDS.nextChange.run(lab.controller);
+    COMMANDS.stepForward.run(lab.controller);
     lab.drawFrame(16);
     return lab.controller.state.line?.fact?.kind;
   });
@@ -138,7 +138,7 @@ test("a stepped figure ends like a played one, and a script's request is then an
     controller.pace.speed = FIRST_SPEED;
     lab.open(source);
     let last: string | undefined;
-    for (let left = 30; left > 0 && !controller.state.isResting; left -= 1) {
+    for (let left = 30; left > 0 && !controller.state.hasEnded; left -= 1) {
       last = controller.state.line?.text;
       press(lab);
     }
@@ -183,7 +183,7 @@ test("“Play”, “Skip” and a script's request end a press, and the run goe
   for (const end of enders) {
     begin(lab);
     lab.apply(CRASH);
-    COMMANDS.nextChange.run(controller);
+    COMMANDS.stepForward.run(controller);
     lab.drawFrame();
     void end();
     for (let frame = 0; frame < 200; frame += 1) {

@@ -105,7 +105,7 @@ test("after steps back, the account repeats from there and goes on", ({ lab }) =
     after(lab, CRASH, "elected");
     const unanswered = lab.controller.state.told?.find(({ fact }) => fact.kind === "unanswered");
     while (goesBack && lab.view.events > (unanswered?.events ?? 0)) {
-      COMMANDS.previousChange.run(lab.controller);
+      COMMANDS.stepBack.run(lab.controller);
       lab.drawFrame();
     }
     const rest = kinds(read(lab, "answer"));

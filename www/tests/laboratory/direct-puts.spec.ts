@@ -19,13 +19,13 @@ test("a direct put is one sentence in the events, a step, its branch and a link"
   lab.drawFrame();
   expectOnce(lab.journal);
   expectOnce(branchNameOf(controller.state.branches, 1));
-  for (const step of [COMMANDS.previousChange, COMMANDS.nextChange]) {
+  for (const step of [COMMANDS.stepBack, COMMANDS.stepForward]) {
     step.run(controller);
     lab.drawFrame();
     expectOnce(controller.state.status);
     expect(lab.journal).not.toMatch(/C102|The clients|delivered/);
   }
-  for (const step of ["previousChange", "previousChange", "nextChange", "nextChange"] as const) {
+  for (const step of ["stepBack", "stepBack", "stepForward", "stepForward"] as const) {
     COMMANDS[step].run(controller);
     lab.drawFrame();
   }

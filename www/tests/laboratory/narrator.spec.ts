@@ -2,7 +2,7 @@
 import type { Action } from "../../pkg/raftarium.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { captionsAt } from "../../src/model/core/time/narration.js";
+import { captionsAt } from "../../src/model/core/time/captions.js";
 import { expect } from "../cluster.js";
 import { generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";

@@ -111,7 +111,7 @@ test("“Skip” is never slower than reading, and the figure still ends", ({ la
         controller.narrator.on("skip");
       }
       const seconds = wait(lab, 300, () => !controller.playing);
-      expect(controller.state.isResting).toBe(true);
+      expect(controller.state.hasEnded).toBe(true);
       return seconds;
     });
     expect(skipping).toBeLessThan(reading);
@@ -153,7 +153,7 @@ function playToRest(lab: Laboratory, source: Parameters<typeof play>[1] = "failo
   lab.controller.narrator.room = FIGURE;
   play(lab, source);
   wait(lab, 120, () => !lab.controller.playing);
-  expect(lab.controller.state.isResting).toBe(true);
+  expect(lab.controller.state.hasEnded).toBe(true);
 }
 
 test("a figure rests on its last caption, and “Start again” plays it", ({ lab }) => {
@@ -165,7 +165,7 @@ test("a figure rests on its last caption, and “Start again” plays it", ({ la
   RESTART_FIGURE.run(controller);
   expect([lab.view.events, controller.playing, buttons(lab)]).toEqual([0, true, []]);
   wait(lab, 120, () => !controller.playing);
-  expect([controller.state.isResting, lab.digest]).toEqual([true, digest]);
+  expect([controller.state.hasEnded, lab.digest]).toEqual([true, digest]);
 });
 
 test("a figure without captions rests only after its last request has been answered", ({ lab }) => {
@@ -207,7 +207,7 @@ test("a replay at a figure's end returns to the rest, so a later request is answ
   playToRest(lab);
   controller.narrator.startReplay();
   wait(lab, 60, () => !controller.playing);
-  expect(controller.state.isResting).toBe(true);
+  expect(controller.state.hasEnded).toBe(true);
   void controller.ask(PUT);
   wait(lab, 30);
   expect(controller.session.awaited).toBe(false);

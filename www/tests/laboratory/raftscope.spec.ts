@@ -108,12 +108,12 @@ test("each step changes the picture, and steps back undo the same events", ({ la
   const stops: number[] = [];
   while (lab.view.now_us < 300_000) {
     const before = picture();
-    COMMANDS.nextChange.run(lab.controller);
+    COMMANDS.stepForward.run(lab.controller);
     expect(picture(), lab.controller.state.status).not.toBe(before);
     stops.push(lab.view.events);
   }
   for (const events of stops.reverse()) {
-    COMMANDS.previousChange.run(lab.controller);
+    COMMANDS.stepBack.run(lab.controller);
     lab.drawFrame();
     expect(lab.view.events).toBe(events - 1);
   }
@@ -125,7 +125,7 @@ test("steps show that followers commit only at the leader's second visit", ({ la
   const seen: string[] = [];
   const said = new Set<string>();
   while (commits(lab)[0] === 1 && seen.length < 30) {
-    COMMANDS.nextChange.run(lab.controller);
+    COMMANDS.stepForward.run(lab.controller);
     seen.push(`${terms(lab)[0]}: ${commits(lab).slice(0, 2)}`);
     said.add(unawareText(lab.view));
   }
@@ -139,7 +139,7 @@ test("steps show that followers commit only at the leader's second visit", ({ la
 test("each request is one step", ({ lab }) => {
   wait(lab);
   press(lab, 2, "Put here", 2);
-  const { previousChange: back, nextChange: on } = COMMANDS;
+  const { stepBack: back, stepForward: on } = COMMANDS;
   const lengths = [back, back, on, on].map((step) => {
     step.run(lab.controller);
     lab.drawFrame();
@@ -151,8 +151,8 @@ test("each request is one step", ({ lab }) => {
 test("a step back keeps an earlier request waiting for its answer", async ({ lab }) => {
   wait(lab);
   const answer = lab.controller.ask({ put: { key: "x", value: "1" } });
-  COMMANDS.nextChange.run(lab.controller);
-  COMMANDS.previousChange.run(lab.controller);
+  COMMANDS.stepForward.run(lab.controller);
+  COMMANDS.stepBack.run(lab.controller);
   lab.playUntil(() => !lab.controller.session.awaited);
   expect(await answer).toBe("written");
 });

@@ -66,8 +66,8 @@ function actionsOf(
       play(below(250));
     },
     play: () => play(below(60)),
-    step: () => COMMANDS.nextChange.run(controller),
-    stepBack: () => COMMANDS.previousChange.run(controller),
+    step: () => COMMANDS.stepForward.run(controller),
+    stepBack: () => COMMANDS.stepBack.run(controller),
     seek: () => lab.goTo(Math.max(0, lab.view.now_us + below(1_500_000) - 300_000)),
     skip: () => controller.narrator.on("skip"),
     replay: () => controller.narrator.startReplay(),

@@ -77,7 +77,7 @@ test("an address that is written during a step opens paused", ({ lab }) => {
   const { controller } = lab;
   controller.pace.speed = 0.1;
   lab.drawFrame();
-  COMMANDS.nextChange.run(controller);
+  COMMANDS.stepForward.run(controller);
   expect(controller.playing).toBe(true);
   controller.open(controller.sharing.address()?.fragment ?? "");
   expect(controller.playing).toBe(false);

@@ -64,11 +64,11 @@ test("a script's calls in `raft-ready` act at the moment of a link or a file", (
 });
 
 const COMMAND_NAMES = [
-  "nextChange",
-  "previousChange",
+  "stepForward",
+  "stepBack",
   "step",
   "stepOverTicks",
-  "stepBack",
+  "eventBack",
   "previousMark",
   "nextMark",
   "copyLink",

@@ -16,9 +16,9 @@ function drawUntil(lab: Laboratory, holds: () => unknown): void {
 const MODES: Record<string, (lab: Laboratory) => unknown> = {
   paused: () => undefined,
   playing: ({ controller }) => COMMANDS.play.run(controller),
-  step: ({ controller }) => COMMANDS.nextChange.run(controller),
+  step: ({ controller }) => COMMANDS.stepForward.run(controller),
   stepped: (lab) => {
-    COMMANDS.nextChange.run(lab.controller);
+    COMMANDS.stepForward.run(lab.controller);
     drawUntil(lab, () => !lab.controller.playing);
   },
   stretch: ({ controller }) => {

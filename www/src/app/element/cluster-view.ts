@@ -17,7 +17,6 @@ import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
 import { Fallback } from "./fallback.js";
-import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine } from "./line-room.js";
@@ -27,6 +26,7 @@ import { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
 import { platformOf } from "./platform.js";
 import type { RaftCluster } from "./raft-cluster.js";
+import { StillPicture } from "./still-picture.js";
 import { Visibility } from "./visibility.js";
 import { Width } from "./width.js";
 
@@ -68,7 +68,7 @@ export class ClusterView implements ReactiveController {
   readonly controller: Controller;
   readonly given: GivenSource;
   readonly mistakes: Mistakes;
-  readonly figure: Figure;
+  readonly figure: StillPicture;
   readonly #host: RaftCluster;
   readonly #downloads: Downloads;
   readonly #fallback: Fallback;
@@ -89,7 +89,7 @@ export class ClusterView implements ReactiveController {
     controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
     this.#fallback = new Fallback(host);
     controller.observe(this.#fallback);
-    this.figure = new Figure(host, controller, this.given, (stageMode) =>
+    this.figure = new StillPicture(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
     this.#width = new Width(host);

@@ -11,7 +11,7 @@
  * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which
  * run in workers), and `theme` (`light` or `dark`; by default it follows the host page). The events
  * are listed in `model/core/events.ts`, and the colours at the top of `picture/canvas/palette.ts`. The element's
- * children are shown without JavaScript, without WebAssembly, and in print (see `figure.ts`).
+ * children are shown without JavaScript, without WebAssembly, and in print (see `still-picture.ts`).
  *
  * This file holds the element's public interface and its custom element lifecycle. Everything else
  * is in `cluster-view.ts`, which `raftarium-light.js` downloads when the first element enters a page. Calls

@@ -16,7 +16,7 @@ export function stepByClicker(cluster: RaftCluster, isForward: boolean): boolean
   if (document.body.dataset.section === "learn") {
     return stepInLesson(cluster, isForward);
   }
-  COMMANDS[isForward ? "nextChange" : "previousChange"].run(cluster.controller);
+  COMMANDS[isForward ? "stepForward" : "stepBack"].run(cluster.controller);
   return true;
 }
 

@@ -14,7 +14,7 @@
  */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
-import { narrationSeed, readersActions } from "../../model/core/time/narration.js";
+import { narrationSeed, readersActions } from "../../model/core/time/captions.js";
 import type { SharedRun } from "../../model/core/time/shared-run.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";

@@ -4,7 +4,7 @@ import { translated } from "../../base/text/say.js";
 import type { WrittenLesson } from "../../base/text/snippets.js";
 import { enterCore, openLink } from "../../base/wasm/load.js";
 import type { State } from "../../model/core/state.js";
-import { captionsAt, mayNarrateRecording } from "../../model/core/time/narration.js";
+import { captionsAt, mayNarrateRecording } from "../../model/core/time/captions.js";
 import { inCopy } from "../../model/core/world/copies.js";
 import { captionTimes } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";

@@ -9,7 +9,7 @@ import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/tex
 import { space } from "../../base/text/spacing.js";
 import { hasBug } from "../../base/wasm/rules.js";
 import { isGenerated } from "../../model/core/narrator/line.js";
-import { isOpening } from "../../model/core/time/narration.js";
+import { isOpening } from "../../model/core/time/captions.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";

@@ -123,7 +123,7 @@ export class RaftTransport extends Part {
     });
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>
-        ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)} ${restart}
+        ${button(COMMANDS.stepBack, stepBackIcon)} ${play} ${button(COMMANDS.stepForward, stepIcon)} ${restart}
         ${controller.hasExplain && this.width === "window" && controller.fillsWindow ? undo : nothing}
       </div>
       ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .hasSwitch=${this.hasSwitch}></raft-time-menu>` : nothing}

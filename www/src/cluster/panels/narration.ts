@@ -11,7 +11,7 @@ import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { factText } from "../../model/core/narrator/sentences.js";
 import type { State } from "../../model/core/state.js";
-import { narrationNow, narrationSeed, readersActions } from "../../model/core/time/narration.js";
+import { narrationNow, narrationSeed, readersActions } from "../../model/core/time/captions.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";

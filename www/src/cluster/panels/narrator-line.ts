@@ -9,7 +9,7 @@ import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import { holdsTime } from "../../model/core/narrator/line.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
-import { isOpening } from "../../model/core/time/narration.js";
+import { isOpening } from "../../model/core/time/captions.js";
 import { strandedNote } from "../controls/flaw.js";
 import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
 import { commandButton } from "../ui/command-button.js";
@@ -28,7 +28,7 @@ export class RaftNarratorLine extends Part {
     "whyTopic",
     "panel",
     "line",
-    "isResting",
+    "hasEnded",
     "hasUnseenStart",
     "sharedRun",
   ] as const;
@@ -201,10 +201,10 @@ export class RaftNarratorLine extends Part {
   /** Offers to see a run from its start, if the reader has missed it, or the figure has ended. */
   #again() {
     const { controller } = this;
-    const { hasUnseenStart, isResting, line, sharedRun } = controller.state;
+    const { hasUnseenStart, hasEnded, line, sharedRun } = controller.state;
     const hasRoom = controller.narrator.room?.line === "reserved" && !holdsTime(line);
     // A link on our own site has its button beside this line, where no sentence or status covers it.
-    if (!hasRoom || sharedRun || !(hasUnseenStart || isResting)) {
+    if (!hasRoom || sharedRun || !(hasUnseenStart || hasEnded)) {
       return undefined;
     }
     const command = hasUnseenStart ? COMMANDS.watchFromStart : RESTART_FIGURE;

@@ -66,11 +66,11 @@ export const COMMANDS = {
       }
     },
   },
-  nextChange: {
+  stepForward: {
     ...named("next_change"),
     run: afterSeek((controller) => controller.steps.next()),
   },
-  previousChange: {
+  stepBack: {
     ...named("previous_change"),
     run: afterSeek((controller) => controller.steps.previous()),
   },
@@ -82,7 +82,7 @@ export const COMMANDS = {
     ...named("step_over_ticks", ">"),
     run: afterSeek((controller) => controller.stepOverTicks()),
   },
-  stepBack: {
+  eventBack: {
     ...named("step_back", ","),
     run: afterSeek((controller) => controller.steps.back()),
   },

@@ -111,7 +111,7 @@ export class Pace {
     const { kind } = unheld(mode);
     store.set({
       playing,
-      isResting: kind === "ended",
+      hasEnded: kind === "ended",
       isStepping: kind === "step" || kind === "stepped",
       slipping: playing && store.state.slipping,
     });
@@ -234,10 +234,12 @@ export class Pace {
   }
 
   /** The wall time for which a running cluster needs no new frame. */
-  get restMs(): number {
+  get frameDelayMs(): number {
     const { frame } = this.#uses.live;
     const isFree = !this.#stretch && [...this.#flows].every((flow) => flow.isIdle);
-    return frame && isFree && this.hurriesToUs === 0 ? this.quiet.restMs(frame, this.speed) : 0;
+    return frame && isFree && this.hurriesToUs === 0
+      ? this.quiet.frameDelayMs(frame, this.speed)
+      : 0;
   }
 
   /** True while time stands still for the reader of a sentence. */

@@ -114,7 +114,7 @@ export interface State extends TimeState, OldFields {
   /** True once the user has sent a request with the form or a menu, in any run. @internal */
   readonly hasRequested?: boolean;
   /** True while a figure that has ended is paused by itself, and not by its reader. @internal */
-  readonly isResting?: boolean;
+  readonly hasEnded?: boolean;
   /** True from a step until the user or the host plays or pauses. @internal */
   readonly isStepping?: boolean;
   /** True if the run has actions and was opened after its start, until the reader watches it from there or acts. @internal */

@@ -13,7 +13,7 @@ import { isViable } from "../../../base/wasm/reach.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
-import { captionsAt } from "../time/narration.js";
+import { captionsAt } from "../time/captions.js";
 import { directPutIn } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";

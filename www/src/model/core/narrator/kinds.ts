@@ -7,7 +7,7 @@ import { factText } from "./sentences.js";
 /** The way in which the picture moves while a sentence is read. */
 export type Motion =
   /** Time stands still. */
-  | "rests"
+  | "still"
   /** The followed messages travel, but none arrives before the sentence has been read. */
   | "messages"
   /** The same, but only the replies to the leader are held back. */
@@ -61,10 +61,10 @@ export const KINDS: Table = {
   request: { motion: "messages", course: "usual", marks: replica },
   entry: { motion: "messages", course: "usual", marks: entry },
   replies: { motion: "replies", course: "usual", marks: entry },
-  commit: { motion: "rests", course: "usual", marks: entry },
+  commit: { motion: "still", course: "usual", marks: entry },
   round: { motion: "messages", course: "usual", marks: leader },
   confirmations: { motion: "replies", course: "usual", marks: leader },
-  may_read: { motion: "rests", course: "usual", marks: leader },
+  may_read: { motion: "still", course: "usual", marks: leader },
   forward: { motion: "messages", course: "usual", marks: both },
   read_index: { motion: "messages", course: "usual", marks: both },
   answer: { motion: "messages", course: "usual", marks: replica },
@@ -75,23 +75,23 @@ export const KINDS: Table = {
   queued: { motion: "messages", course: "unusual", marks: entry },
   dequeued: { motion: "messages", course: "unusual", marks: entry },
   entry_again: { motion: "messages", course: "unusual", marks: twoEntries },
-  repeat: { motion: "rests", course: "unusual", marks: twoEntries },
-  inherited: { motion: "rests", course: "unusual", marks: entry },
-  lost: { motion: "rests", course: "unusual", marks: both },
-  lacks_copies: { motion: "rests", course: "wait", marks: entry },
-  lacks_confirmations: { motion: "rests", course: "wait", marks: leader },
-  unanswered: { motion: "rests", course: "wait", marks: replica },
-  keeps_asking: { motion: "rests", course: "wait", marks: nothing },
-  too_early: { motion: "rests", course: "wait", marks: nothing },
+  repeat: { motion: "still", course: "unusual", marks: twoEntries },
+  inherited: { motion: "still", course: "unusual", marks: entry },
+  lost: { motion: "still", course: "unusual", marks: both },
+  lacks_copies: { motion: "still", course: "wait", marks: entry },
+  lacks_confirmations: { motion: "still", course: "wait", marks: leader },
+  unanswered: { motion: "still", course: "wait", marks: replica },
+  keeps_asking: { motion: "still", course: "wait", marks: nothing },
+  too_early: { motion: "still", course: "wait", marks: nothing },
 
   // --- elections ---
   opening: { motion: "any_message", marks: nothing },
   pre_vote: { motion: "messages", marks: candidate },
   campaign: { motion: "messages", marks: (it) => replicas(it.candidate, ...it.rivals) },
   asks_again: { motion: "messages", marks: candidate },
-  vote: { motion: "rests", marks: voters },
+  vote: { motion: "still", marks: voters },
   refusal: {
-    motion: "rests",
+    motion: "still",
     marks: ({ voter, candidate, reason }) =>
       replicas(
         voter,
@@ -99,38 +99,38 @@ export const KINDS: Table = {
         "already_voted" in reason ? reason.already_voted.candidate : undefined,
       ),
   },
-  no_winner: { motion: "rests", marks: (it) => replicas(...it.candidates) },
-  more_elections: { motion: "rests", marks: nothing },
-  hopeless: { motion: "rests", marks: candidate },
-  blocks: { motion: "rests", marks: candidate },
-  removed: { motion: "rests", marks: candidate },
-  elected: { motion: "rests", endsStory: true, marks: voters },
-  powerless: { motion: "rests", marks: candidate },
-  outdated_leader: { motion: "rests", endsStory: true, marks: replica },
-  deposed: { motion: "rests", marks: (it) => replicas(it.replica, it.by) },
-  quorum_lost: { motion: "rests", marks: replica },
-  retired: { motion: "rests", marks: replica },
+  no_winner: { motion: "still", marks: (it) => replicas(...it.candidates) },
+  more_elections: { motion: "still", marks: nothing },
+  hopeless: { motion: "still", marks: candidate },
+  blocks: { motion: "still", marks: candidate },
+  removed: { motion: "still", marks: candidate },
+  elected: { motion: "still", endsStory: true, marks: voters },
+  powerless: { motion: "still", marks: candidate },
+  outdated_leader: { motion: "still", endsStory: true, marks: replica },
+  deposed: { motion: "still", marks: (it) => replicas(it.replica, it.by) },
+  quorum_lost: { motion: "still", marks: replica },
+  retired: { motion: "still", marks: replica },
 
   // --- faults, repairs and changes of members ---
   fault: {
-    motion: "rests",
+    motion: "still",
     // The only numbers in a fault are the IDs of replicas.
     marks: ({ actions, availability }) => [
       ...replicas(...actions.flatMap((action) => Object.values(payloadOf(action)).flat(2))),
       ...namedIn(availability),
     ],
   },
-  unchanged: { motion: "rests", marks: (it) => namedIn(it.availability) },
+  unchanged: { motion: "still", marks: (it) => namedIn(it.availability) },
   mismatch: { motion: "messages", marks: both },
   sends: { motion: "messages", marks: both },
-  conflict: { motion: "rests", marks: (it) => [...entries(it.replica, it.first), ...leader(it)] },
-  deleted: { motion: "rests", marks: replica },
-  snapshot: { motion: "rests", marks: (it) => entries(it.replica, it.index) },
-  caught_up: { motion: "rests", endsStory: true, marks: returned },
-  missed_nothing: { motion: "rests", endsStory: true, marks: returned },
-  configuration: { motion: "rests", marks: (it) => [...entry(it), ...members(it.membership)] },
+  conflict: { motion: "still", marks: (it) => [...entries(it.replica, it.first), ...leader(it)] },
+  deleted: { motion: "still", marks: replica },
+  snapshot: { motion: "still", marks: (it) => entries(it.replica, it.index) },
+  caught_up: { motion: "still", endsStory: true, marks: returned },
+  missed_nothing: { motion: "still", endsStory: true, marks: returned },
+  configuration: { motion: "still", marks: (it) => [...entry(it), ...members(it.membership)] },
   members: {
-    motion: "rests",
+    motion: "still",
     marks: ({ notice: { what } }) => [
       ...("membership_committed" in what ? members(what.membership_committed.membership) : []),
       ...("membership_asked" in what ? askedIn(what.membership_asked) : []),
@@ -140,8 +140,8 @@ export const KINDS: Table = {
   // --- notes ---
   heartbeats: { motion: "arrivals", endsStory: true, marks: leader },
   commit_spreads: { motion: "arrivals", endsStory: true, marks: leader },
-  no_op: { motion: "rests", endsStory: true, marks: entry },
-  empty_store: { motion: "rests", marks: replica },
+  no_op: { motion: "still", endsStory: true, marks: entry },
+  empty_store: { motion: "still", marks: replica },
 };
 
 /** Returns the replicas and the entries that a fact's sentence names. */

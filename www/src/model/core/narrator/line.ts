@@ -10,7 +10,7 @@ import { runSummary } from "../../../base/text/run-summary.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
-import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/narration.js";
+import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/captions.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";

@@ -11,7 +11,7 @@ import type { Uses } from "../modules.js";
 import { type Flow, type Mode, unheld } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
 import type { State } from "../state.js";
-import { captionsAt } from "../time/narration.js";
+import { captionsAt } from "../time/captions.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { NarratorFlow } from "./flow.js";
 import { lineOf } from "./line.js";
@@ -59,7 +59,7 @@ export interface NarratorRoom {
   readonly needsTitle?: boolean;
   /** True if the headline takes the place of the line whenever there is nothing to tell. */
   readonly yieldsToHeadline?: boolean;
-  /** True for a figure, which rests after its last caption and action. */
+  /** True for a figure, which ends after its last caption and action. */
   readonly ends?: boolean;
 }
 
@@ -78,8 +78,8 @@ export class Narrator {
   /** The moment that the run had reached before the latest action. */
   #seen: When = { events: 0, at_us: 0 };
   #replay: { replay: Replay; flow: Flow } | undefined;
-  /** True once the figure has rested. It then goes on for good, until a seek or a new run. */
-  #hasRested = false;
+  /** True once the figure has ended. It then goes on for good, until a seek or a new run. */
+  #hasEndedBefore = false;
 
   constructor(uses: Needs) {
     this.#uses = uses;
@@ -120,8 +120,8 @@ export class Narrator {
   /** Plays the next sentence and pauses at its end, or returns to one. Returns false if the narrator cannot speak. */
   step(run: RunningWorld): boolean {
     const { store, live, status, pace } = this.#uses;
-    const { statusLine, harm, isResting } = store.state;
-    if (isResting) {
+    const { statusLine, harm, hasEnded } = store.state;
+    if (hasEnded) {
       status.show(words.at_the_end, "moment");
       return true;
     }
@@ -147,7 +147,7 @@ export class Narrator {
       return false;
     }
     const finishes = flow.queue.isReading && flow.queue.begun !== had;
-    const figureEndUs = this.#hasRested ? Infinity : this.#figureEndUs;
+    const figureEndUs = this.#hasEndedBefore ? Infinity : this.#figureEndUs;
     const step = new SentenceStep(this.#uses, run, flow, { finishes, isRushed, figureEndUs });
     status.clear();
     pace.enter({ kind: "step", step });
@@ -306,7 +306,7 @@ export class Narrator {
     const { step } = pace;
     const hasFoundNothing = step instanceof SentenceStep && step.isOver && !step.hasSentence;
     if (this.#isAtEnd || (hasFoundNothing && this.#mayEnd)) {
-      this.#hasRested = true;
+      this.#hasEndedBefore = true;
       pace.enter({ kind: "ended" });
     } else if (hasFoundNothing) {
       pace.enter({ kind: "stepped" });
@@ -318,7 +318,7 @@ export class Narrator {
   get #mayEnd(): boolean {
     const { store, live } = this.#uses;
     const { run, frame } = live;
-    // A promise of an answer would hang while the run rests.
+    // A promise of an answer would hang after the end.
     if (!this.room?.ends || !run || run.waiting > 0 || frame?.view.workload.operations_per_second) {
       return false;
     }
@@ -340,7 +340,7 @@ export class Narrator {
     const { run, frame } = live;
     const flow = this.#flow;
     const isRead = flow ? flow.queue.isRead : this.#skipping !== undefined;
-    if (!isRead || this.#hasRested || !pace.playing || !run || !frame || !this.#mayEnd) {
+    if (!isRead || this.#hasEndedBefore || !pace.playing || !run || !frame || !this.#mayEnd) {
       return false;
     }
     const { view } = frame;
@@ -358,7 +358,7 @@ export class Narrator {
     const { store, pace } = this.#uses;
     store.set({ told: toldUntil(store.state.told, this.#seen) });
     this.on(event);
-    if (store.state.isResting) {
+    if (store.state.hasEnded) {
       pace.play();
     }
   }
@@ -366,7 +366,7 @@ export class Narrator {
   #moved(): void {
     const { store, live } = this.#uses;
     this.#seen = live.run?.now ?? this.#seen;
-    this.#hasRested = Boolean(store.state.isResting) || this.#seen.at_us > this.#figureEndUs;
+    this.#hasEndedBefore = Boolean(store.state.hasEnded) || this.#seen.at_us > this.#figureEndUs;
     this.#topics.forgetFrom(this.#seen.events);
     this.voice.clear();
     this.on("move");
@@ -415,8 +415,8 @@ export class Narrator {
         actions.prepare();
         this.#branch("script");
       };
-      // A figure that returns to the screen gets a new run, and still rests.
-      this.#hasRested = Boolean(after.isResting);
+      // A figure that returns to the screen gets a new run, and stays at its end.
+      this.#hasEndedBefore = Boolean(after.hasEnded);
       this.#topics.forgetFrom(keptEvents);
       const kept = { events: keptEvents, at_us: Infinity };
       store.set({ told: keptEvents > 0 ? toldUntil(after.told, kept) : undefined });

@@ -9,7 +9,7 @@ import { type Change, type Fact, flightIn, type MessageInFlight, type Reporter }
 import { KINDS, type Motion } from "./kinds.js";
 import { factText } from "./sentences.js";
 
-/** The wall time for which the picture rests when a count changes. */
+/** The wall time for which the picture is still when a count changes. */
 const COUNT_MS = 500;
 /** A further vote also changes the voter's name. */
 const VOTE_MS = 1200;
@@ -102,7 +102,7 @@ export class SentenceQueue {
   }
 
   get #motion(): Motion {
-    return this.fact ? KINDS[this.fact.kind].motion : "rests";
+    return this.fact ? KINDS[this.fact.kind].motion : "still";
   }
 
   /** Takes the reporters' new facts, and moves on to the next sentence if it is due. */
@@ -211,7 +211,7 @@ export class SentenceQueue {
     for (const fact of reporters.flatMap((reporter) => reporter.report(change))) {
       if (this.#waiting.length === 0 && !this.isIdle && isRecount(this.fact, fact)) {
         this.fact = fact;
-        // A large cluster has too many replies to rest at each.
+        // A large cluster has too many replies to stop at each.
         const countMs = missing(fact) <= 2 ? COUNT_MS : 0;
         this.#unreadMs = Math.max(this.#unreadMs, fact.kind === "vote" ? VOTE_MS : countMs);
       } else {
@@ -225,7 +225,7 @@ export class SentenceQueue {
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#followedMessages = active.flatMap(({ followedMessages }) => followedMessages);
     this.#stopsUs = active.flatMap(({ stopsUs }) => stopsUs);
-    const isMoving = this.#motion !== "rests" && this.#motion !== "any_message";
+    const isMoving = this.#motion !== "still" && this.#motion !== "any_message";
     this.#isWriting = isMoving && change.view.replicas.some(({ writing }) => writing);
     this.#limitUs = this.#limitOf(change);
   }
@@ -246,7 +246,7 @@ export class SentenceQueue {
     let awaited = this.#followedMessages;
     if (motion === "any_message") {
       awaited = flight.filter(({ held }) => !held);
-    } else if (motion === "rests" || (awaited.length === 0 && !this.#isWriting)) {
+    } else if (motion === "still" || (awaited.length === 0 && !this.#isWriting)) {
       return 0;
     } else if (motion === "replies" && fact && "leader" in fact) {
       const replies = awaited.filter(({ to }) => to === fact.leader);

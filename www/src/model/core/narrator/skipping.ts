@@ -4,7 +4,7 @@ import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
-import { captionsAt } from "../time/narration.js";
+import { captionsAt } from "../time/captions.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { Hurry } from "./hurry.js";
 import { actionGoal, captionGoal, electionTimeoutUs } from "./plot.js";

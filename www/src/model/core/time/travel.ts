@@ -10,7 +10,7 @@ import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.
 import type { Uses } from "../modules.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
-import { narrationNow } from "./narration.js";
+import { narrationNow } from "./captions.js";
 
 /**
  * A seek with more events than this left to replay counts as long. A link that needs such a seek

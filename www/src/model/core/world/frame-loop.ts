@@ -230,9 +230,9 @@ export class FrameLoop {
     if (this.#settle(nowMs, isWanted)) {
       this.#countReadingSoon();
     } else if (this.#pace.isRunning || this.#seeking) {
-      // The rest counts from the frame's start, so that a slow frame does not lengthen it.
-      const restMs = this.#pace.restMs - (this.#run.clock.nowMs() - nowMs);
-      this.#redrawAfter(isBehind || this.#seeking ? 0 : restMs);
+      // The delay counts from the frame's start, so that a slow frame does not lengthen it.
+      const frameDelayMs = this.#pace.frameDelayMs - (this.#run.clock.nowMs() - nowMs);
+      this.#redrawAfter(isBehind || this.#seeking ? 0 : frameDelayMs);
     } else if (this.#run.recordsInMs > 0) {
       // The recording lacks the latest changes, and only a frame updates it. No frames run while
       // paused, so schedule one.

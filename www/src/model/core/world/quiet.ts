@@ -66,7 +66,7 @@ export class Quiet {
   }
 
   /** Returns the wall time for which a frame may stay on screen. */
-  restMs({ view, messages, nowUs }: Frame, speed: number): number {
+  frameDelayMs({ view, messages, nowUs }: Frame, speed: number): number {
     const quietMs = (nowUs - Math.max(this.#changedUs, this.#resumedUs)) / (1000 * speed);
     // Above 1×, the run needs each frame's time for its events.
     const leastMs = quietMs > WATCHED_MS && speed <= 1 ? UNWATCHED_FRAME_MS : 0;

@@ -62,7 +62,7 @@ const TOUCHES = new Set<MethodName>([
  * as the last one took. A refresh can be slow, because a world that has been changed in every frame
  * for hours has a long recording.
  */
-const RESTS = 20;
+const RECORDING_BACKOFF = 20;
 
 const CORE_FAILED = "The simulator failed. The run is about to be replayed: wait for raft-ready.";
 
@@ -506,7 +506,7 @@ export class RunningWorld {
     const recording = this.enter((world) => world.tree()) as DeepRequired<Recording>;
     this.#done = this.enter((world) => world.recording()).interventions as Interventions;
     const endedMs = this.clock.nowMs();
-    this.#recordsFromMs = endedMs + RESTS * (endedMs - beganMs);
+    this.#recordsFromMs = endedMs + RECORDING_BACKOFF * (endedMs - beganMs);
     return recording;
   }
 

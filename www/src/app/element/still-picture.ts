@@ -29,7 +29,7 @@ const WIDTH_MIN = 344;
 /** An element with less than this share of the window has something beside it. */
 const NARROW_SHARE = 0.8;
 
-export class Figure implements ReactiveController, Observer {
+export class StillPicture implements ReactiveController, Observer {
   readonly #host: LitElement;
   readonly #controller: Controller;
   readonly #partsIn: (stageMode: StageMode) => StageParts;
