@@ -116,11 +116,20 @@ let sequence = 0;
 let presumedLeader = 1;
 /** @type {{ id: number, request: number, resolve: (reply: Reply) => void } | undefined} */
 let waiting;
+/** Settles when all earlier calls of `perform` have settled. @type {Promise<unknown>} */
+let queue = Promise.resolve();
 
 /** @param {NodeOperation} operation @param {(id: number) => void} onAttempt */
-export async function perform(operation, onAttempt) {
+export function perform(operation, onAttempt) {
   // Every attempt has the same numbers, so the store applies the operation at most once.
   const request = { ...operation, client: 1, session, sequence: ++sequence };
+  const reply = queue.then(() => askUntilAnswered(request, onAttempt));
+  queue = reply.catch(() => {}); // A failed request must not hold up the next one.
+  return reply;
+}
+
+/** @param {NodeRequest} request @param {(id: number) => void} onAttempt */
+async function askUntilAnswered(request, onAttempt) {
   while (true) {
     const id = presumedLeader;
     onAttempt(id);

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createServer } from "vite";
 import { examplePage } from "../../packaging/example.mjs";
+import type { NodeError, NodeReply } from "../../pkg/raftarium.js";
 import { expect, test } from "../cluster.js";
 import { guidePage } from "../store-guide.mjs";
 
@@ -104,6 +105,28 @@ test("every store shows the key last used, until the visitor starts afresh", asy
   await Promise.all([page.waitForEvent("load"), page.locator("#afresh").click()]);
   await page.locator("#get").click();
   await expect(page.getByRole("status")).toContainText("x has no value");
+});
+
+test("overlapping requests settle in order, also after one has failed", async ({ page }) => {
+  await openExample(page);
+  await put(page, "x", "0");
+  await page.evaluate(async () => {
+    const { perform } = await import(`${location.href}driver.js`);
+    const settled: string[] = [];
+    Object.assign(window, { settled });
+    for (const operation of [
+      { type: "put", key: "x", value: "1" },
+      { type: "put", key: "x".repeat(1_000), value: "1" },
+      { type: "cas", key: "x", expected: "1", value: "2" },
+      { type: "get", key: "x" },
+    ]) {
+      perform(operation, () => {}).then(
+        (reply: NodeReply) => settled.push(String(reply.swapped ?? reply.value ?? reply.status)),
+        (error: NodeError) => settled.push(error.code),
+      );
+    }
+  });
+  await expect.poll(() => page.evaluate("settled")).toEqual(["ok", "argument", "true", "2"]);
 });
 
 test("a failed write crashes its node, which can restart", async ({ page, complaints }) => {
