@@ -8,6 +8,9 @@ import { env, execPath } from "node:process";
 import { fileURLToPath } from "node:url";
 import { useStoreExample } from "../../www/tests/store-example.mjs";
 
+// VitePress brings esbuild and Vue.
+const ESBUILD = "../node_modules/vitepress/node_modules/.bin/esbuild";
+
 const inCheckout = (/** @type {string} */ path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
 /** @typedef {(cwd: string, program: string, ...args: string[]) => void} Run Runs a program, and throws if it fails. */
@@ -35,7 +38,7 @@ export function checkStore(site, run) {
   const program = blockWith("library.md", "function ask");
   assert.ok(program.trimEnd().split("\n").length <= 30, "the manual's store has at most 30 lines");
   writeFileSync(join(site, "manual.mjs"), program);
-  for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program)]) {
+  for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program), ...bundleForServer(site, run, program)]) {
     assert.equal(execFileSync(execPath, [script], { cwd: site, encoding: "utf8", timeout: 120_000 }), "ok\ntrue\n2\n");
   }
   writeFileSync(join(site, "elect.mjs"), blockWith("../../README.md", "new Node"));
@@ -93,9 +96,20 @@ function bundleWithEsbuild(site, run, program) {
   writeFileSync(join(site, "main.js"), main);
   writeFileSync(join(site, "core.js"), main.replace("raftarium/node", "raftarium/core").replace("-node_bg", "_bg"));
   const [, , ...options] = blockWith("node.md", "npx esbuild").trim().split(" ");
-  // VitePress brings esbuild and Vue.
-  run(site, join(site, "../node_modules/vitepress/node_modules/.bin/esbuild"), ...options, "core.js");
+  run(site, join(site, ESBUILD), ...options, "core.js");
   return "out/main.js";
+}
+
+/**
+ * Bundles the guide's program unchanged, once for each module, into a folder without `.wasm` files. Returns the bundles' paths.
+ *
+ * @type {(site: string, run: Run, program: string) => string[]}
+ */
+function bundleForServer(site, run, program) {
+  writeFileSync(join(site, "on-core.mjs"), program.replace("raftarium/node", "raftarium/core"));
+  const options = ["--bundle", "--platform=node", "--format=esm", "--outdir=server"];
+  run(site, join(site, ESBUILD), "manual.mjs", "on-core.mjs", ...options);
+  return ["server/manual.js", "server/on-core.js"];
 }
 
 /** Compiles the package's declarations too, for a server, for a page, and with TypeScript 5.4. @type {(site: string, run: Run) => void} */

@@ -20,7 +20,7 @@ import { putLight } from "./light.mjs";
 import { putNodeTools } from "./node-tools.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { script, standaloneScript, wasmBeside } from "./script.mjs";
-import { putOtherStoreEntries } from "./store.mjs";
+import { putInlineStore } from "./store.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -87,8 +87,7 @@ await script("src/app/embed/module.ts", "inline.js", "es", [wasmInside()], npm);
 copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
 await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
-await script("src/app/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
-await putOtherStoreEntries(npm);
+await putInlineStore(npm);
 await putNodeTools(npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
@@ -133,15 +132,16 @@ writeFileSync(
       unpkg: "./standalone.js",
       jsdelivr: "./standalone.js",
       // Before version 8, Vite's development server moves a package's scripts away from their `.wasm` file.
+      // So do the bundlers for servers.
       exports: {
         ".": { types: types("module"), development: "./inline.js", default: "./raftarium.js" },
         "./inline": { types: types("module"), default: "./inline.js" },
         "./core": {
-          node: { types: types("core.node"), default: "./core.node.js" },
+          node: { types: types("core.inline"), default: "./core.inline.js" },
           default: { types: types("core"), development: "./core.inline.js", default: "./core.js" },
         },
         "./node": {
-          node: { types: types("node.node"), default: "./raftarium-node.node.js" },
+          node: { types: types("node"), default: "./raftarium-node.inline.js" },
           default: {
             types: types("node"),
             development: "./raftarium-node.inline.js",

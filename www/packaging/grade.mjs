@@ -1,11 +1,19 @@
 // `raftarium grade` for Node. This script reads the files, and the WebAssembly core grades them as
 // the native program does.
 
-import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from "node:fs";
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  statSync,
+} from "node:fs";
 import { join } from "node:path";
 import process, { argv, exit, stderr, stdout } from "node:process";
 import { parseArgs } from "node:util";
-import { ClassGrading, isExercise, isLink, ready } from "./core.node.js";
+import { ClassGrading, isExercise, isLink, ready } from "./core.js";
 import { outputTo } from "./output-file.mjs";
 
 const USAGE = `raftarium grade FILE-OR-FOLDER... --exercise FILE [--number COLUMN] [--points N --into COLUMN] [--csv | --json]`;
@@ -145,7 +153,7 @@ async function grade(
   if (csv && json) fail("--csv and --json can't be used together");
   if (choices.into !== undefined && choices.points === undefined) fail("--into needs --points");
   if (choices.canvas && choices.into === undefined) fail("--canvas needs --into");
-  await ready();
+  await ready(readFileSync(new URL("raftarium_bg.wasm", import.meta.url)));
   const isAddress = (isExercise(exercise) || isLink(exercise)) && !existsSync(exercise);
   const name = isAddress && exercise.length > 60 ? `${exercise.slice(0, 60)}…` : exercise;
   const grading = about(name, () => new ClassGrading(isAddress ? exercise : jsonText(exercise)));

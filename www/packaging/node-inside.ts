@@ -1,4 +1,4 @@
-/** `src/app/embed/node.ts` with the WebAssembly inside, for development servers. */
+/** `src/app/embed/node.ts` with the WebAssembly inside, for Node.js and for development servers. */
 import base64 from "virtual:raftarium-node";
 import init, { type InitInput } from "../pkg/raftarium.js";
 

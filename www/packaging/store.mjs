@@ -21,10 +21,8 @@ export async function putStore(folder) {
   copyFileSync(inPkg(WASM), join(folder, WASM));
 }
 
-/** Writes the npm package's entries for Node.js and for development servers. @param {string} folder */
-export async function putOtherStoreEntries(folder) {
-  const beside = [storeAlone(), wasmBeside(WASM)];
-  await script("src/app/embed/node.node.ts", "raftarium-node.node.js", "es", beside, folder);
+/** Writes the npm package's entry for Node.js and for development servers. @param {string} folder */
+export async function putInlineStore(folder) {
   const inside = [storeAlone(), wasmGiven()];
   await script("packaging/node-inside.ts", "raftarium-node.inline.js", "es", inside, folder);
 }

@@ -3,7 +3,7 @@ import init, { type InitInput } from "../../../pkg/raftarium.js";
 
 export * from "./node-exports.js";
 
-/** Loads the WebAssembly from its bytes, address or response, or by default from the file beside this script. */
+/** Loads the WebAssembly from its bytes, web address or response. By default, it loads the copy that comes with this script. */
 export async function ready(wasm?: InitInput | Promise<InitInput>): Promise<void> {
   await init(wasm === undefined ? undefined : { module_or_path: wasm });
 }
