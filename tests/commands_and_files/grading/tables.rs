@@ -1,8 +1,13 @@
 //! Tables as platforms, forms and spreadsheets write them.
 
+use std::fs;
+
 use raftarium::grading::GradingOptions;
 
-use super::{exercise, failure, grade, grade_case, points, solution, ten_points, try_grade};
+use super::{
+    EXERCISE, exercise, failure, grade, grade_case, points, solution, ten_points, try_grade,
+};
+use crate::program::{raftarium_in, stderr};
 
 #[test]
 fn a_table_comes_back_with_nothing_but_the_points_changed() {
@@ -252,4 +257,36 @@ fn a_table_with_semicolons_gets_a_decimal_comma_unless_it_has_decimal_points() {
         let written = sheet.expect("it has a code").gradebook();
         assert!(written.ends_with(expected), "{written}");
     }
+}
+
+#[test]
+fn the_manuals_recipe_keeps_typed_points() {
+    let manual = include_str!("../../../docs/src/command-line.md");
+    let recipe = manual.lines().find(|line| line.contains("To keep points"));
+    let quoted = recipe.expect("the manual has it").split('`');
+    let folder = tempfile::tempdir().unwrap();
+    let write = |name, text: &str| fs::write(folder.path().join(name), text).unwrap();
+    let gradebook =
+        |ann| format!("Name,Student number,Points\nAnn Lee,7100000,{ann}\nBob Kim,7100001,7\n");
+    let (ann, bob) = (solution(7_100_000), solution(7_100_001));
+    write("exercise.json", EXERCISE);
+    write(
+        "codes.csv",
+        &format!("Name,Code\nAnn Lee,{ann}\nBob Kim,{bob}\n"),
+    );
+    write("book.csv", &gradebook(""));
+    let command = "grade codes.csv book.csv --exercise exercise.json --points 10 --into Points --out book.csv";
+    let mut arguments: Vec<&str> = command.split(' ').collect();
+    // The recipe quotes the text of a file, and the options that name the file.
+    for code in quoted.skip(1).step_by(2) {
+        if code.starts_with('{') {
+            write("answers.json", code);
+        } else {
+            arguments.extend(code.split(' '));
+        }
+    }
+    let output = raftarium_in(&folder, &arguments);
+    assert!(output.status.success(), "{}", stderr(&output));
+    let graded = fs::read_to_string(folder.path().join("book.csv")).unwrap();
+    assert_eq!(graded.trim_start_matches('\u{feff}'), gradebook("10"));
 }
