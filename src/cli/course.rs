@@ -54,30 +54,36 @@ struct Format {
 #[derive(Args)]
 struct SettingsOptions {
     /// The followers that a leader sends new entries to at once.
-    #[arg(long)]
-    replication: Option<Replication>,
+    #[arg(long, default_value = "quorum-first")]
+    replication: Replication,
     /// The way in which reads are served.
-    #[arg(long)]
-    reads: Option<Reads>,
+    #[arg(long, default_value = "lease")]
+    reads: Reads,
     /// The time between heartbeats, in milliseconds.
     #[arg(long, value_name = "MS", value_parser = number_in(Choice::HEARTBEAT_MS))]
-    heartbeat_ms: Option<u32>,
+    #[arg(default_value_t = Choice::default().heartbeat_ms)]
+    heartbeat_ms: u32,
     /// The time after which a leader repeats an unanswered message, in milliseconds. With 0 it waits
     /// for the next heartbeat.
     #[arg(long, value_name = "MS", value_parser = number_in(Choice::RETRY_MS))]
-    retry_ms: Option<u32>,
+    #[arg(default_value_t = Choice::default().retry_ms)]
+    retry_ms: u32,
     /// The shortest election timeout, in milliseconds; the longest is twice as long.
     #[arg(long, value_name = "MS", value_parser = number_in(Choice::ELECTION_MS))]
-    election_ms: Option<u32>,
+    #[arg(default_value_t = Choice::default().election_ms)]
+    election_ms: u32,
     /// The greatest number of entries in one message.
     #[arg(long, value_name = "N", value_parser = number_in(Choice::BATCH))]
-    batch: Option<u32>,
+    #[arg(default_value_t = Choice::default().batch)]
+    batch: u32,
     /// The greatest number of unanswered messages with entries for one follower.
     #[arg(long, value_name = "N", value_parser = number_in(Choice::WINDOW))]
-    window: Option<u32>,
+    #[arg(default_value_t = Choice::default().window)]
+    window: u32,
     /// The latency of a message, in microseconds.
     #[arg(long, value_name = "US", value_parser = number_in(Choice::HOP_US))]
-    hop_us: Option<u64>,
+    #[arg(default_value_t = Choice::default().hop_us)]
+    hop_us: u64,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -197,25 +203,22 @@ fn print(table: &Table, format: &Format, out: &mut impl Write) -> Result<(), Cli
 
 impl SettingsOptions {
     fn choice(&self) -> Choice {
-        let default = Choice::default();
         Choice {
             replication: match self.replication {
-                Some(Replication::Eager) => ReplicationMode::Eager,
-                Some(Replication::QuorumFirst) => ReplicationMode::QuorumFirst,
-                None => default.replication,
+                Replication::Eager => ReplicationMode::Eager,
+                Replication::QuorumFirst => ReplicationMode::QuorumFirst,
             },
             reads: match self.reads {
-                Some(Reads::Log) => ReadsChosen::Log,
-                Some(Reads::ReadIndex) => ReadsChosen::ReadIndex,
-                Some(Reads::Lease) => ReadsChosen::Lease,
-                None => default.reads,
+                Reads::Log => ReadsChosen::Log,
+                Reads::ReadIndex => ReadsChosen::ReadIndex,
+                Reads::Lease => ReadsChosen::Lease,
             },
-            heartbeat_ms: self.heartbeat_ms.unwrap_or(default.heartbeat_ms),
-            retry_ms: self.retry_ms.unwrap_or(default.retry_ms),
-            election_ms: self.election_ms.unwrap_or(default.election_ms),
-            batch: self.batch.unwrap_or(default.batch),
-            window: self.window.unwrap_or(default.window),
-            hop_us: self.hop_us.unwrap_or(default.hop_us),
+            heartbeat_ms: self.heartbeat_ms,
+            retry_ms: self.retry_ms,
+            election_ms: self.election_ms,
+            batch: self.batch,
+            window: self.window,
+            hop_us: self.hop_us,
         }
     }
 }

@@ -253,6 +253,8 @@ const TOPICS: &[Topic] = &[
             "The table shows for each file whether it passed, and each figure with its tier and the limit of the next \
              tier. \"unlucky\" counts the gets that could not be made because no put of their client had been \
              answered yet. To test your own program with these files, use `judge --protocol course`.",
+            "The default settings are tuned for the course's grades, and are not those of the paper or the laboratory. \
+             Pre-vote, check quorum and candidates that catch up are always on.",
             "Exit status: 0 if every run was correct, whatever its grades; 1 if a run was not; 2 if a file or a setting \
              is bad.",
         ],

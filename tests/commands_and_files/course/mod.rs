@@ -11,6 +11,8 @@ mod lenient;
 
 use std::path::{Path, PathBuf};
 
+use raftarium::course::Choice;
+
 use crate::pins::assert_pinned;
 use crate::program::{raftarium_in, stdout};
 
@@ -50,5 +52,22 @@ fn other_settings_stand_beside_the_default_ones() {
         let (code, printed) = course(&arguments);
         assert_eq!(code, Some(2), "a file is malformed");
         assert_pinned(folder().join(name), &printed);
+    }
+}
+
+#[test]
+fn the_help_states_the_settings_behind_the_grades() {
+    let (_, help) = course(&["--help"]);
+    let help = help.split_whitespace().collect::<Vec<_>>().join(" ");
+    let defaults = serde_json::to_value(Choice::default()).unwrap();
+    for (name, value) in defaults.as_object().unwrap() {
+        let flag = format!("--{} <", name.replace('_', "-"));
+        let value = value.to_string().replace('"', "").replace('_', "-");
+        let (_, after) = help.split_once(&flag).expect(&flag);
+        let about = after.split(" --").next().unwrap();
+        assert!(
+            about.contains(&format!("[default: {value}]")),
+            "{flag}{about}"
+        );
     }
 }
