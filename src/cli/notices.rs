@@ -1,5 +1,6 @@
 //! The notices of a simulated run, as `run` and `replay --trace` print them.
 
+use raftarium::raft::variant::Variant;
 use raftarium::sim::notice::{Notice, TraceEvent};
 use raftarium::sim::{CandidateFetch, StrandedFollower, World};
 use raftarium::text;
@@ -63,10 +64,19 @@ pub(super) fn stranded(follower: &StrandedFollower) -> String {
 }
 
 /// Returns the note about a candidate that has fetched entries from a voter.
-pub(super) fn caught_up(fetch: &CandidateFetch) -> String {
+pub(super) fn caught_up(fetch: &CandidateFetch, world: &World) -> String {
+    let has_fix = world
+        .memory_of(fetch.replica)
+        .is_some_and(|(replica, _)| replica.flaws().has_variant(Variant::MinorityKeepsTerm));
+    let risk = if world.view().protocol.pre_vote && !has_fix {
+        " While it is on, a returning minority can depose the leader despite pre-vote: \"rules\": \
+         [\"minority-keeps-term\"] prevents that."
+    } else {
+        ""
+    };
     format!(
         "{} catches up from {} as a candidate in term {}. This is not in the paper: \"candidates_catch_up\": false \
-         turns it off.",
+         turns it off.{risk}",
         fetch.replica, fetch.from, fetch.term
     )
 }

@@ -300,7 +300,7 @@ fn note_fetches(
         if let Entry::Vacant(first) = fetches.entry((fetch.term, fetch.replica)) {
             first.insert(fetch);
             if !options.json {
-                print_line(fetch.at_us, &notices::caught_up(&fetch), out)?;
+                print_line(fetch.at_us, &notices::caught_up(&fetch, world), out)?;
             }
         }
     }

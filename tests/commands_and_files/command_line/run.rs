@@ -103,6 +103,21 @@ fn a_candidate_that_catches_up_is_said_to_depart_from_the_paper() {
     );
 }
 
+#[test]
+fn the_note_on_catching_up_names_the_fix_that_pre_vote_lacks() {
+    let pre_vote = r#""protocol": {"pre_vote": true},"#;
+    let with_fix = format!(r#"{pre_vote} "rules": ["minority-keeps-term"],"#);
+    for (fields, is_named) in [("", false), (pre_vote, true), (&with_fix, false)] {
+        let scenario = include_str!("stale-candidate-wins.json");
+        let scenario = scenario.replacen('{', &format!("{{{fields}"), 1);
+        let scenario = file("lacks-fix.json", scenario.as_str());
+        let output = raftarium(&["run", text(&scenario), "--quiet"]);
+        let said = stdout(&output);
+        let note = said.lines().find(|line| line.contains("catches up"));
+        assert_eq!(note.expect(said).contains("minority-keeps-term"), is_named);
+    }
+}
+
 /// Returns what `run` prints when R1 leads, and these actions follow.
 fn run_led(name: &str, actions: &str) -> String {
     let first = r#"{"at_us": 1000, "do": {"time_out": {"replica": 1}}}"#;

@@ -3,8 +3,10 @@
 import { readFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { call, expect, goTo, openAsVisitor } from "../cluster.js";
 import { test } from "../laboratory/model.js";
+import { textIn } from "../rendered.js";
 
 const FILE = "../../../tests/commands_and_files/command_line/stale-candidate-wins.json";
 const SCENARIO = JSON.parse(readFileSync(new URL(FILE, import.meta.url), "utf8"));
@@ -58,4 +60,18 @@ test("a teacher's lesson has the note too", async ({ sharedPage: page }) => {
 
 test("candidates do not catch up in the laboratory's first cluster", ({ lab }) => {
   expect(lab.simulation.scenario().candidates_catch_up).toBe(false);
+});
+
+test("with pre-vote, the note names the fix that the scenario lacks", ({ lab }) => {
+  const protocol = { pre_vote: true };
+  for (const [fields, isNamed] of [
+    [{}, false],
+    [{ protocol }, true],
+    [{ protocol, rules: ["minority-keeps-term"] }, false],
+  ] as const) {
+    lab.open({ ...SCENARIO, ...fields }, 3_000_000);
+    const text = textIn(lab.render(RaftEventList));
+    expect(text).toContain(NOTE);
+    expect(text.includes("minority-keeps-term")).toBe(isNamed);
+  }
 });

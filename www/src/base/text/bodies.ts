@@ -4,10 +4,10 @@
  */
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/fields.json" with { type: "json" };
-import type { BodyView, MessageDetail, Position } from "../../../pkg/raftarium.js";
-import { type Cases, match, tagOf } from "../wasm/match.js";
+import type { BodyView, MessageDetail, Position, View } from "../../../pkg/raftarium.js";
+import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
 import { answerText, bytesText, count, operationText, replicaName } from "./names.js";
-import { counted } from "./say.js";
+import { counted, say } from "./say.js";
 
 /** The name of a message's field, as in the Raft paper, and its value. */
 export type Field = readonly [name: string, value: string | number];
@@ -96,6 +96,35 @@ export function noEntries(message: MessageDetail): string | undefined {
     return words.no_entries_heartbeat;
   }
   return kind === "fetched_entries" ? words.no_entries_fetched : undefined;
+}
+
+/** Returns the sentences on how a message's fields differ from those of the paper's Figure 2. */
+export function differencesFromPaper(message: MessageDetail, view: View): string[] {
+  const { body } = message;
+  if (typeof body === "string") {
+    return [];
+  }
+  if ("append_entries" in body) {
+    return [...aboutLowCommit(body.append_entries, message, view), words.beyond_paper_request];
+  }
+  return "append_accepted" in body || "append_rejected" in body ? [words.beyond_paper_reply] : [];
+}
+
+/** Explains a `leaderCommit` that is below the commit index of its sender, unless that term is over. */
+function aboutLowCommit(
+  { prev_log, leader_commit }: Payload<BodyView, "append_entries">,
+  { view: { from, term }, entries }: MessageDetail,
+  { replicas }: View,
+): string[] {
+  const sender = "replica" in from ? replicas[from.replica - 1] : undefined;
+  if (sender?.term !== term || sender.commit_index <= leader_commit) {
+    return [];
+  }
+  const isAtLimit = leader_commit === prev_log.index + entries.length;
+  return [
+    say(words.commit_is_higher, { leader: replicaName(sender.id), index: sender.commit_index }),
+    isAtLimit ? words.commit_capped : words.commit_rose,
+  ];
 }
 
 function only(condition: boolean, name: string, value: string): Field[] {

@@ -2,7 +2,7 @@
 import { html } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
-import { say } from "../../base/text/say.js";
+import { joined, say } from "../../base/text/say.js";
 import type { State } from "../../model/core/state.js";
 
 /** Describes the leader's fetch, because that explains its victory, or else the latest fetch. */
@@ -19,10 +19,18 @@ export function catchUpText({ shown: { run, frame } }: State): string | undefine
   );
 }
 
+/** Says how to turn the extension off, and warns if it undermines pre-vote. */
+export function catchUpAdvice({ shown: { run, frame } }: State): string {
+  const hasFix = run?.scenario.rules?.includes("minority-keeps-term");
+  return frame?.view.protocol.pre_vote && !hasFix
+    ? joined("sentences", [words.caught_up_why, words.caught_up_deposes])
+    : words.caught_up_why;
+}
+
 /** Renders the note as a paragraph, if a candidate has caught up. */
 export function catchUpNote(state: State) {
   const text = catchUpText(state);
   return text === undefined
     ? undefined
-    : html`<p class="catch-up" role="note" title=${words.caught_up_why}>${text}</p>`;
+    : html`<p class="catch-up" role="note" title=${catchUpAdvice(state)}>${text}</p>`;
 }

@@ -23,7 +23,7 @@ import { scrollable } from "../ui/scrollable.js";
 import { momentStyle } from "../ui/styles/moments.css.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { catchUpText } from "./catch-up.js";
+import { catchUpAdvice, catchUpText } from "./catch-up.js";
 
 /**
  * The view “Everything” lists at most `LISTED_MAX` trace events. It examines only the newest
@@ -234,7 +234,7 @@ export class RaftEventList extends Part {
           </li>`,
         )}
       </ol>
-      ${caughtUp ? html`<p class="muted">${joined("sentences", [caughtUp, words.caught_up_why])}</p>` : nothing}
+      ${caughtUp ? html`<p class="muted">${joined("sentences", [caughtUp, catchUpAdvice(this.controller.state)])}</p>` : nothing}
     `;
   }
 

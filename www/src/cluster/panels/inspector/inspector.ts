@@ -199,7 +199,7 @@ export class RaftInspector extends Part {
       case "message": {
         const { detail, gone } = this.#message(subject);
         return detail
-          ? messageFacts(detail, gone, why)
+          ? messageFacts(detail, gone, frame.view, why)
           : html`<h2>${words.a_message}</h2>
               <p class="muted">${words.not_in_flight}</p>
               ${why}`;

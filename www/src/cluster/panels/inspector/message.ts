@@ -1,15 +1,21 @@
 /** The inspector's view of a message, field by field. */
 import { html, nothing, type TemplateResult } from "lit";
 import words from "../../../../../src/text/en/inspector.json" with { type: "json" };
-import type { Endpoint, MessageDetail } from "../../../../pkg/raftarium.js";
-import { bodyFields, noEntries } from "../../../base/text/bodies.js";
+import type { Endpoint, MessageDetail, View } from "../../../../pkg/raftarium.js";
+import { bodyFields, differencesFromPaper, noEntries } from "../../../base/text/bodies.js";
 import { messageName } from "../../../base/text/messages.js";
 import { clientName, entryText, replicaName, seconds } from "../../../base/text/names.js";
-import { say } from "../../../base/text/say.js";
+import { joined, say } from "../../../base/text/say.js";
 import { fact } from "./facts.js";
 
-export function messageFacts(message: MessageDetail, gone: boolean, why: TemplateResult) {
+export function messageFacts(
+  message: MessageDetail,
+  gone: boolean,
+  cluster: View,
+  why: TemplateResult,
+) {
   const { view } = message;
+  const differences = differencesFromPaper(message, cluster);
   const willArrive = !gone && view.held_us === undefined && view.lost_us === undefined;
   return html`
     <h2>${messageName(view.kind)}</h2>
@@ -24,6 +30,7 @@ export function messageFacts(message: MessageDetail, gone: boolean, why: Templat
       ${willArrive ? fact(words.arrives_at, seconds(view.arrive_us)) : nothing}
       ${gone || view.held_us === undefined ? nothing : fact(words.held_since, seconds(view.held_us))}
     </dl>
+    ${differences.length > 0 ? html`<p class="muted">${joined("sentences", differences)}</p>` : nothing}
     ${entriesOf(message)}
   `;
 }
