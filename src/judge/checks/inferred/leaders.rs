@@ -7,7 +7,7 @@ use raftarium_sentence::{Text, sentence};
 use super::outage::{Classified, Diagnosis, Outage, Reign};
 use super::rpc::RpcKind;
 use crate::data::failure::{Cause, Clue, Length};
-use crate::data::run::{FaultKind, Step};
+use crate::data::run::{FaultKind, Role, Step};
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
 /// replica sent at the same moment.
@@ -120,16 +120,9 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         steps: vec![elected(outage, reign)],
         causes: vec![Cause::TimerNotRestarted],
     };
-    let is_newer = |term: Option<u64>| term.is_none_or(|term| term > reign.term);
-    let challenge = outage
-        .messages
-        .iter()
-        .find(|Classified { message, rpc, .. }| {
-            rpc.kind == RpcKind::VoteRequest
-                && message.sent_us > reign.from_us
-                && is_newer(rpc.term)
-        });
-    let Some(challenge) = challenge else {
+    let Some(challenge) = challenge(outage, reign) else {
+        // Without the election, nothing shows whether the leader or a follower is at fault.
+        diagnosis.causes = vec![Cause::UnstableLeader];
         return diagnosis;
     };
     let request = challenge.message;
@@ -177,6 +170,35 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         .steps
         .push(Step::of(at_us, Some(request.from), &event).citing(Some(challenge.index)));
     diagnosis
+}
+
+/// Returns the first request for a vote after the reign began.
+///
+/// A name such as `vote` or `elect` does not show that a message is such a request. But a new candidate sends one at once,
+/// and the first message of a term can only be one.
+fn challenge<'a, 'run>(outage: &'a Outage<'run>, reign: &Reign) -> Option<&'a Classified<'run>> {
+    let mut states = outage.run.states.iter();
+    let candidacy = states.find(|state| {
+        state.role == Role::Candidate && state.term > reign.term && state.at_us > reign.from_us
+    });
+    let is_request = |Classified { message, rpc, .. }: &&Classified| {
+        let is_from_new_candidate = candidacy.is_some_and(|state| {
+            state.node == message.from
+                && (state.at_us..state.at_us + SLACK_US).contains(&message.sent_us)
+        });
+        let may_begin_term = reign.term > 0
+            && rpc.term.is_some()
+            && rpc.accepted.is_none()
+            && matches!(rpc.kind, RpcKind::VoteReply | RpcKind::Other);
+        rpc.kind == RpcKind::VoteRequest || is_from_new_candidate || may_begin_term
+    };
+    let mut later = outage
+        .messages
+        .iter()
+        .filter(|Classified { message, rpc, .. }| {
+            message.sent_us > reign.from_us && rpc.term.is_none_or(|term| term > reign.term)
+        });
+    later.find(is_request)
 }
 
 /// Returns a clue that cites the message, if there is one, and points to its sender.

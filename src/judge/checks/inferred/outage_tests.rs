@@ -144,6 +144,23 @@ fn a_leaders_timer_is_blamed_only_if_no_leader_lasted_much_longer() {
 }
 
 #[test]
+fn missing_heartbeats_are_named_whatever_the_vote_request_is_called() {
+    for name in ["request_vote", "vote", "elect"] {
+        let round = format!(
+            "@000 n2 n1 {name} term: @0\n@005 n2 n1 append term: @0\n\
+                             @500 n1 n2 {name} term: @1\n@505 n1 n2 append term: @1"
+        );
+        let mut run = silent("", &round);
+        read(&mut run);
+        assert_eq!(
+            run.failure.unwrap().causes,
+            [Cause::RareHeartbeats],
+            "{name}"
+        );
+    }
+}
+
+#[test]
 fn leaders_that_commit_nothing_are_distinguished() {
     for (reply, hint) in [
         ("", "sent 4 messages to its followers, and got no reply"),

@@ -105,7 +105,11 @@ impl Replica {
         self.leader = None;
         self.wait("campaign");
         let (last_term, last) = self.log_end();
-        let request = json!({"role": self.role, "last": last, "last_term": last_term});
+        let request = if self.has("bare-vote") {
+            json!({"role": self.role})
+        } else {
+            json!({"role": self.role, "last": last, "last_term": last_term})
+        };
         for other in self.others.clone() {
             self.send(&other, "vote", request.clone());
         }
@@ -202,7 +206,7 @@ impl Replica {
             self.occasion = "no-op";
         }
         self.broadcast();
-        if self.has("beats-in-first-term-only") && self.led.len() > 1 {
+        if self.has("beats-once") || self.has("beats-in-first-term-only") && self.led.len() > 1 {
             self.wake_us = NEVER_US;
         }
     }
