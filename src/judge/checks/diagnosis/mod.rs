@@ -181,13 +181,11 @@ fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
         })
     );
     if run.stage == Some(Stage::Store) && !is_wrong_type && !is_unmet {
-        return Diagnosis::among(
-            [(
-                Cause::Store,
-                failure.kind == Kind::Linearizability || node.is_none(),
-            )],
-            None,
-        );
+        // A solution of a later stage may be stuck before it reaches its store.
+        let in_raft = Timeline::until(run, failure.at_us)
+            .and_then(|timeline| stalls::of_single_replica(&timeline, failure));
+        let may_be_store = failure.kind == Kind::Linearizability || node.is_none();
+        return in_raft.or_else(|| Diagnosis::among([(Cause::Store, may_be_store)], None));
     }
     let timeline = Timeline::until(run, failure.at_us)?;
     match (failure.kind, node) {

@@ -8,7 +8,7 @@ use raftarium_sentence::sentence;
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::checks::inferred::is_client_request;
-use crate::data::failure::{Cause, Clue, Failure, Goal, Stall, Symptom};
+use crate::data::failure::{Cause, Clue, Failure, Goal, Seconds, Sign, Stall, Symptom};
 use crate::data::run::Role;
 use crate::data::script::{Condition, Step};
 use crate::data::stage::Stage;
@@ -48,6 +48,40 @@ pub(super) fn stalled(timeline: &Timeline, failure: &Failure) -> Option<Diagnosi
         leader,
         states.clone().find(lacks).filter(|_| is_vague)?,
     )
+}
+
+/// Explains an unanswered request to a single replica, unless the reports leave open whether it serves through a log.
+pub(super) fn of_single_replica(timeline: &Timeline, failure: &Failure) -> Option<Diagnosis> {
+    asked_us(failure)?;
+    let has_log = timeline
+        .run
+        .states
+        .iter()
+        .any(|state| state.commit.is_some());
+    let is_refused = matches!(
+        failure.symptom.as_deref(),
+        Some(Symptom::Stall(Stall::Cluster {
+            sign: Sign::LastRefusal(_),
+            ..
+        }))
+    );
+    let has_role = |role| timeline.all().any(|moment| moment.role == role);
+    let (node, term) = (timeline.name(0), timeline.last(0).term);
+    if has_role(Role::Leader) {
+        let mut diagnosis = stalled(timeline, failure).filter(|_| has_log)?;
+        // A harness may report an empty log for a replica that has none yet.
+        if timeline.last(0).end.index == 0 {
+            diagnosis.causes.push(Cause::Store);
+        }
+        return Some(diagnosis);
+    }
+    if has_role(Role::Candidate) || has_role(Role::PreCandidate) {
+        let clue = Clue::Fact(sentence!(candidate_did_not_win, node, term));
+        return Some(Diagnosis::certain(Cause::OwnVoteNotCounted, clue));
+    }
+    let length = Seconds(timeline.end_us);
+    let clue = Clue::Fact(sentence!(started_no_election, node, length));
+    (has_log && is_refused).then(|| Diagnosis::certain(Cause::NoElection, clue))
 }
 
 /// Returns the time since which a stage has waited for the answer to a request, if that is why it failed.

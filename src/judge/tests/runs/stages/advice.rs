@@ -1,6 +1,7 @@
 //! A failed test names the mistake that was made, and quotes its rule only if that rule broke.
 
 use raftarium_judge::failure::Cause;
+use raftarium_judge::stages::Stage;
 use raftarium_judge::stages::named::Test;
 
 use super::{judge, solution};
@@ -17,6 +18,9 @@ const CASES: &[(&str, &str, &[Cause], bool)] = &[
     ("cas-with-zero", "zero-is-missing:cas", &[Cause::ZeroValue, Cause::Store], true),
     ("cas-with-zero", "ignores:read", &[Cause::ZeroValue, Cause::Store], false),
     ("cas-missing-key", "no-error-20:cas", &[Cause::Store], true),
+    ("leader-stays", "beats-once", &[Cause::RareHeartbeats], true),
+    ("leader-stays", "beats-once bare-vote", &[Cause::RareHeartbeats], true),
+    ("leader-stays", "beats-once one-type", &[Cause::RareHeartbeats], true),
     ("leads-again", "beats-in-first-term-only", &[Cause::UnstableLeader], true),
     ("leads-again", "keeps-timer:append", &[Cause::UnstableLeader], false),
     ("deposed-leader", "old-beats stops-timer:deposed", &[Cause::NoTimerAfterStepDown], true),
@@ -58,6 +62,36 @@ fn a_failed_test_points_at_the_planted_bug() {
         );
         if seen != (causes.to_vec(), rule_broke) {
             wrong.push(format!("{name}, {bug}: {seen:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// `--stage all` runs the solution of a later stage through the tests of the store.
+#[test]
+fn a_single_replica_that_cannot_elect_itself_or_commit_is_not_blamed_for_its_store() {
+    use Cause::{NoElection, NotAppended, OwnCopyNotCounted, OwnVoteNotCounted, Store};
+    use Stage::{Elections, Replication};
+
+    let test = Test::named("write").unwrap();
+    let mut wrong = Vec::new();
+    for (stage, bug, causes) in [
+        (
+            Replication,
+            "commits-only-on-reply",
+            &[OwnCopyNotCounted][..],
+        ),
+        (Replication, "counts-only-on-reply", &[OwnVoteNotCounted]),
+        (Replication, "stops-timer:init", &[NoElection]),
+        (Replication, "ignores:write", &[Store, NotAppended]),
+        // This solution serves from its store, whether or not it leads.
+        (Elections, "ignores:write", &[Store]),
+        (Elections, "ignores:write stops-timer:init", &[Store]),
+    ] {
+        let run = judge(&test.settings(), solution(stage, bug));
+        let seen = (run.failure.unwrap().causes, run.test.unwrap().rule_broke);
+        if seen != (causes.to_vec(), causes == [Store]) {
+            wrong.push(format!("{stage:?}, {bug}: {seen:?}"));
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
