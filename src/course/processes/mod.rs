@@ -369,9 +369,7 @@ impl Simulator {
             }
         }
         let is_from_leader = self.claims.leads_since_us(from).is_some();
-        let puts = self
-            .values
-            .follow(text, &receipts, is_from_leader, self.now_us);
+        let puts = self.values.follow(text, &receipts, is_from_leader);
         self.follow_requests(from, datagram, text, &puts, first_message);
     }
 

@@ -20,10 +20,16 @@ pub(super) struct Values {
     /// The index in `trails` of each value that a client has put.
     places: BTreeMap<Vec<u8>, usize>,
     trails: Vec<Trail>,
-    /// The hashes of the fields that are long enough to hide a value, from the datagrams that show none.
-    long_fields: BTreeSet<u64>,
-    /// The time at which each long field first appeared, in order.
-    long_fields_us: Vec<u64>,
+    /// The hashes of the fields that show no value but are long enough to hide one, numbered as they first appeared.
+    long_fields: BTreeMap<u64, usize>,
+    /// The arrivals of the datagrams with such fields, in order.
+    long_receipts: Vec<LongReceipt>,
+}
+
+struct LongReceipt {
+    receipt: Receipt,
+    /// The highest number of the datagram's long fields.
+    newest_field: usize,
 }
 
 #[derive(Default)]
@@ -31,8 +37,6 @@ struct Trail {
     /// The index of the latest request that puts the value.
     put: usize,
     is_sent: bool,
-    /// The time at which a leader first sent the value.
-    replicated_us: Option<u64>,
     /// The number of long fields that are older than the value, and so can't hide it.
     older_fields: usize,
     /// The replicas that got the value from a leader.
@@ -76,76 +80,92 @@ impl Values {
         text: &str,
         receipts: &[Receipt],
         is_from_leader: bool,
-        now_us: u64,
     ) -> Vec<usize> {
         let mut puts = Vec::new();
-        let words = text
-            .as_bytes()
-            .split(|byte| !matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-        for digits in words.flat_map(|word| word.windows(DIGITS)) {
-            let Some(&place) = self.places.get(digits) else {
-                continue;
-            };
-            let trail = &mut self.trails[place];
-            trail.is_sent = true;
-            if is_from_leader {
-                trail.replicated_us.get_or_insert(now_us);
+        let mut newest_field = None;
+        // The text between two quotes is a string, or else it may be an array of bytes.
+        for field in text.split('"').filter(|field| field.len() >= DIGITS) {
+            let words = field
+                .as_bytes()
+                .split(|byte| !matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+            let mut shows_value = false;
+            for digits in words.flat_map(|word| word.windows(DIGITS)) {
+                if let Some(&place) = self.places.get(digits) {
+                    let trail = &mut self.trails[place];
+                    trail.record(receipts, is_from_leader);
+                    puts.push(trail.put);
+                    shows_value = true;
+                }
             }
-            puts.push(trail.put);
-            for &receipt in receipts {
-                let is_same = |it: &Receipt| (it.from, it.node) == (receipt.from, receipt.node);
-                if !trail.receipts.iter().any(is_same) {
-                    trail.receipts.push(receipt);
-                }
-                if is_from_leader {
-                    trail.followers.insert(receipt.node);
-                }
+            if !shows_value && field.bytes().filter(u8::is_ascii_alphanumeric).count() > DIGITS {
+                newest_field = newest_field.max(Some(self.number_of(field)));
             }
         }
-        // The text between two quotes is a string, or else it may be an array of bytes.
-        let is_long = |part: &str| {
-            part.len() > DIGITS && part.bytes().filter(u8::is_ascii_alphanumeric).count() > DIGITS
-        };
-        if puts.is_empty() {
-            for field in text.split('"').filter(|part| is_long(part)) {
-                let mut hasher = DefaultHasher::new();
-                hasher.write(field.as_bytes());
-                if self.long_fields.insert(hasher.finish()) {
-                    self.long_fields_us.push(now_us);
-                }
-            }
+        if let Some(newest_field) = newest_field {
+            let long = |&receipt| LongReceipt {
+                receipt,
+                newest_field,
+            };
+            self.long_receipts.extend(receipts.iter().map(long));
         }
         puts
     }
 
-    /// True if a field may hide this value, and neither it nor most others were seen in entries.
+    /// True if a field may hide this value, which was not seen in entries.
     pub(super) fn may_hide(&self, value: &str) -> bool {
         let trail = &self.trails[self.places[value.as_bytes()]];
         // A value that a follower sent, or that reached only one replica, may be in a forwarded request or answer.
-        let is_in_entry = |trail: &Trail| trail.followers.len() > 1;
-        let in_entries = self
-            .trails
-            .iter()
-            .filter(|trail| is_in_entry(trail))
-            .count();
-        self.long_fields.len() > trail.older_fields
-            && !is_in_entry(trail)
-            && in_entries * 2 <= self.trails.len()
+        self.long_fields.len() > trail.older_fields && trail.followers.len() <= 1
+    }
+
+    /// True if a field may have hidden the value between one of its `holders` and another replica, by this time.
+    fn may_have_spread(&self, trail: &Trail, holders: &BTreeSet<usize>, until_us: u64) -> bool {
+        self.long_receipts.iter().any(
+            |LongReceipt {
+                 receipt,
+                 newest_field,
+             }| {
+                receipt.at_us <= until_us
+                && *newest_field >= trail.older_fields
+                && holders.contains(&receipt.from) != holders.contains(&receipt.node)
+                // After a plain copy, the replies on that link show whether the receiver has the value.
+                && !trail.receipts_until(until_us).any(|plain| plain.is_on_link_of(receipt))
+            },
+        )
     }
 
     fn is_any_sent(&self) -> bool {
         self.trails.iter().any(|trail| trail.is_sent)
     }
 
-    /// True if a field may have hidden the value at this time, although the value may show later, as in a snapshot.
-    fn may_have_hidden(&self, trail: &Trail, at_us: u64) -> bool {
-        let field_us = self.long_fields_us.get(trail.older_fields);
-        field_us.is_some_and(|&field_us| field_us <= at_us)
-            && trail.replicated_us.is_none_or(|sent_us| sent_us > at_us)
+    fn number_of(&mut self, long_field: &str) -> usize {
+        let mut hasher = DefaultHasher::new();
+        hasher.write(long_field.as_bytes());
+        let next = self.long_fields.len();
+        *self.long_fields.entry(hasher.finish()).or_insert(next)
+    }
+}
+
+impl Receipt {
+    fn is_on_link_of(&self, other: &Self) -> bool {
+        (self.from, self.node) == (other.from, other.node)
     }
 }
 
 impl Trail {
+    /// Records a datagram that shows the value.
+    fn record(&mut self, receipts: &[Receipt], is_from_leader: bool) {
+        self.is_sent = true;
+        for receipt in receipts {
+            if !self.receipts.iter().any(|it| it.is_on_link_of(receipt)) {
+                self.receipts.push(*receipt);
+            }
+            if is_from_leader {
+                self.followers.insert(receipt.node);
+            }
+        }
+    }
+
     fn receipts_until(&self, until_us: u64) -> impl Iterator<Item = &Receipt> {
         let receipts = self.receipts.iter();
         receipts.take_while(move |receipt| receipt.at_us <= until_us)
@@ -182,10 +202,15 @@ impl Simulator {
         let node = self.ids[by].clone();
         let receipt = trail.receipts.iter().find(|receipt| receipt.node == by);
         let holders = self.holders(trail, leader, self.now_us);
+        let may_be_hidden = values.may_hide(value)
+            || !holders.contains(&by) && values.may_have_spread(trail, &holders, self.now_us);
         let rest = if by == leader {
             let clue = CourseClue::AcknowledgedItself { node };
             Explanation::of(clue, ok, &[Cause::PutNotApplied])
-        } else if values.may_hide(value) {
+        } else if may_be_hidden && early.is_some() {
+            // The copies are known up to the `ok`, but not afterwards.
+            Explanation::default()
+        } else if may_be_hidden {
             Explanation::of(CourseClue::ValuesEncoded, None, &[])
         } else if !values.is_any_sent() {
             Explanation::of(CourseClue::NoValueSent, ok, &[Cause::ValuesNotSent])
@@ -218,15 +243,12 @@ impl Simulator {
         let (leader, acknowledged_us) = operation.answered_by.zip(operation.ended_us)?;
         let value = self.requests.all[put].value.as_ref()?;
         let trail = &values.trails[values.places[value.as_bytes()]];
-        if !values.is_any_sent()
-            || values.may_hide(value)
-            || values.may_have_hidden(trail, acknowledged_us)
-        {
-            return None;
-        }
         let holders = self.holders(trail, leader, acknowledged_us);
         let all = self.lives.len();
-        if holders.len() * 2 > all {
+        if holders.len() * 2 > all
+            || !values.is_any_sent()
+            || values.may_have_spread(trail, &holders, acknowledged_us)
+        {
             return None;
         }
         let clue = CourseClue::AcknowledgedEarly {

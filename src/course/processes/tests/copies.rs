@@ -10,6 +10,8 @@ enum Event {
     Append(usize, &'static [usize]),
     /// 0000 sends the value to these replicas, encoded.
     AppendEncoded(&'static [usize]),
+    /// The first replica sends the others a new long field, which does not hold the value.
+    LongField(usize, &'static [usize]),
     /// These replicas accept entries from the first one.
     Accept(usize, &'static [usize]),
     /// These replicas reject entries from 0000.
@@ -65,6 +67,11 @@ fn play(simulator: &mut Simulator, event: Event, value: &str, ok: &Value) {
                     0,
                     append(to, &format!("{:?}", value.as_bytes())),
                 );
+            }
+        }
+        LongField(from, receivers) => {
+            for &to in receivers {
+                send(simulator, from, 0, append(to, &"long".repeat(10)));
             }
         }
         Accept(leader, followers) => {
@@ -166,5 +173,36 @@ fn no_early_ok_is_claimed_without_readable_values_and_replies() {
                 failure.hints()
             );
         }
+    }
+}
+
+#[test]
+fn no_absence_is_claimed_of_a_value_that_travelled_both_plainly_and_encoded() {
+    for events in [
+        // The majority is complete only with the encoded copy.
+        &[
+            Append(0, &[1]),
+            AppendEncoded(&[4]),
+            Acknowledge,
+            Append(0, &[2]),
+        ][..],
+        &[Append(0, &[1, 2]), AppendEncoded(&[4]), Acknowledge],
+        &[Append(0, &[1, 2]), Acknowledge, AppendEncoded(&[4])],
+    ] {
+        let failure = missed_value(events, 4);
+        let hints = failure.hints();
+        assert!(hints[0].contains("travel encoded"), "{hints:?}");
+        assert_eq!(failure.causes, []);
+    }
+}
+
+#[test]
+fn a_long_field_that_cannot_have_spread_the_value_hides_no_early_ok() {
+    for events in [
+        [Append(0, &[1]), LongField(0, &[1]), Acknowledge],
+        [Append(0, &[1]), LongField(2, &[3, 4]), Acknowledge],
+        [Append(0, &[1]), Acknowledge, LongField(0, MAJORITY)],
+    ] {
+        assert_early(&missed_value(&events, 4), &[]);
     }
 }
