@@ -7,6 +7,9 @@
 //! in force survives, with some more replicas, while the others stay crashed, paused or isolated; or all
 //! survive, but in a star, where one replica reaches all the others and they reach only that one.
 //!
+//! A world whose candidates do not catch up gets only the paper's promise: a majority that is fully connected recovers. So it
+//! forms no star, and keeps its protocol, except that it gets check-quorum if a replica stays isolated.
+//!
 //! A configuration may be in force if a leader is changing to it, or if it is the last one in the log of any
 //! replica that is up when the survivors are drawn, whether that replica survives or not. If the faults leave
 //! a cluster without a quorum (a membership that can't work may have been requested), only safety is checked.
@@ -82,7 +85,11 @@ impl Run {
     ) -> Result<(), Broken> {
         let mut rng = Pcg32::fork(seed, "adversary's calm", 0);
         let faults = self.interventions();
-        self.heal(true)?;
+        let mut protocol = self.world.view().protocol;
+        if self.world.scenario().candidates_catch_up {
+            protocol = with_stable_leader(protocol);
+        }
+        self.heal(true, protocol)?;
         let Some(mut survivors) = self.choose_living(&mut rng)? else {
             return Ok(());
         };
@@ -109,7 +116,7 @@ impl Run {
         rest: &mut Option<LivenessCore>,
     ) -> Result<(), Broken> {
         let faults = Some(self.interventions());
-        self.heal(false)?;
+        self.heal(false, with_stable_leader(self.world.view().protocol))?;
         let view = self.world.view();
         let living = running(&view);
         if !is_enough(&living, &quorums(&view)) {
@@ -131,18 +138,13 @@ impl Run {
         }))
     }
 
-    /// Ends all faults and stops the workload. Restarts crashed replicas only if `restarts` is true.
-    fn heal(&mut self, restarts: bool) -> Result<(), Broken> {
+    /// Ends all faults, stops the workload, and gives all replicas this protocol. Restarts crashed replicas only if
+    /// `restarts` is true.
+    fn heal(&mut self, restarts: bool, protocol: Protocol) -> Result<(), Broken> {
         let quality = LinkQuality::default();
         let disk = DiskSettings::default();
         let view = self.world.view();
         let replicas = || view.replicas.iter().map(|replica| replica.id);
-        // Turn on pre-vote and check-quorum, so that removed replicas can't depose the leader (§6).
-        let protocol = Protocol {
-            check_quorum: true,
-            pre_vote: true,
-            ..view.protocol
-        };
         let mut actions = vec![
             Action::HealAll {},
             Action::SetNetwork { quality },
@@ -206,7 +208,7 @@ impl Run {
         let mut center = None;
         let goal = match rng.below(4) {
             0 => Goal::RestOfAll,
-            1 => {
+            1 if self.world.scenario().candidates_catch_up => {
                 center = self.make_star(&view, &living, rng)?;
                 center.map_or(Goal::RestOfAQuorum, |_| Goal::RestOfAStar)
             }
@@ -231,6 +233,16 @@ impl Run {
                     _ => Action::Isolate { replica },
                 })?;
             }
+        }
+        // Without check-quorum, an isolated leader may hold a client for ever (thesis §6.2).
+        if isolated && !view.protocol.check_quorum {
+            self.apply(&Action::SetProtocol {
+                replica: None,
+                protocol: Protocol {
+                    check_quorum: true,
+                    ..view.protocol
+                },
+            })?;
         }
         let rest = LivenessCore {
             living,
@@ -449,6 +461,15 @@ impl LivenessCore {
             }
         }
         Ok(())
+    }
+}
+
+/// Turns on pre-vote and check-quorum, so that removed or distant replicas can't depose the leader (§6).
+fn with_stable_leader(protocol: Protocol) -> Protocol {
+    Protocol {
+        check_quorum: true,
+        pre_vote: true,
+        ..protocol
     }
 }
 

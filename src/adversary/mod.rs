@@ -120,10 +120,25 @@ pub fn simulate_with(seed: u64, flaw: Option<Flaw>) -> RunResult {
 /// # Panics
 /// See [`simulate`].
 pub fn simulate_with_rules(seed: u64, flaw: Option<Flaw>, rules: &Rules) -> RunResult {
+    simulate_drawn(seed, draw::scenario(seed), flaw, rules)
+}
+
+/// Like [`simulate_with`], but candidates do not catch up, as in the paper and in the menu's scenarios.
+///
+/// # Panics
+/// See [`simulate`].
+#[doc(hidden)]
+pub fn simulate_without_catch_up(seed: u64, flaw: Option<Flaw>) -> RunResult {
+    let mut drawn = draw::scenario(seed);
+    drawn.scenario.candidates_catch_up = false;
+    simulate_drawn(seed, drawn, flaw, &Rules::default())
+}
+
+fn simulate_drawn(seed: u64, drawn: Drawn, flaw: Option<Flaw>, rules: &Rules) -> RunResult {
     let Drawn {
         mut scenario,
         trust,
-    } = draw::scenario(seed);
+    } = drawn;
     scenario.flaw = flaw;
     let mut nemesis = Nemesis::new(seed, trust);
     let mut run = Run::new(scenario, seed, rules.clone());

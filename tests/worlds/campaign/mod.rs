@@ -5,7 +5,8 @@
 //! cargo run --release -- swarm --seeds 1..100001
 //! ```
 
-use raftarium::adversary::Campaign;
+use raftarium::adversary::{Campaign, Goal, simulate_without_catch_up};
+use raftarium::flaw::Flaw;
 use raftarium::sim::notice::TraceEvent;
 
 use crate::life;
@@ -23,6 +24,42 @@ fn random_worlds_keep_the_properties_and_come_to_rest() {
     }
     let never: Vec<&str> = campaign.never().map(|it| it.statement).collect();
     assert!(never.is_empty(), "it never happened that {never:?}");
+}
+
+/// `raftarium swarm` does not run these worlds, so repeat a failure with `SEEDS`.
+#[test]
+fn the_papers_raft_keeps_the_properties_and_comes_to_rest() {
+    let mut campaign = Campaign::new();
+    for seed in seeds(401..461) {
+        let result = simulate_without_catch_up(seed, None);
+        assert!(!result.case.recording.scenario.candidates_catch_up);
+        campaign.add(seed, &result);
+    }
+    assert_eq!(campaign.failures, []);
+    if has_few_seeds() {
+        return;
+    }
+    for goal in [Goal::RestOfAll, Goal::RestOfAQuorum, Goal::RestWithIsolated] {
+        assert!(campaign.never().all(|it| it != goal.property()), "{goal:?}");
+    }
+}
+
+/// In this world, an isolated leader without check-quorum would tell a client for ever that it is busy.
+#[test]
+fn the_papers_raft_need_not_free_a_client_from_an_isolated_leader() {
+    assert_eq!(simulate_without_catch_up(1_001_161, None).failure, None);
+}
+
+#[test]
+fn the_campaign_on_the_papers_raft_finds_a_flaw_of_safety_and_one_of_liveness() {
+    for (flaw, property) in [
+        (Flaw::IgnoresOlderLog, "leader-completeness"),
+        (Flaw::NoEntryAtStart, "logs-equal"),
+    ] {
+        let mut failures =
+            (401..461).filter_map(|seed| simulate_without_catch_up(seed, Some(flaw)).failure);
+        assert!(failures.any(|it| it.property == property), "{flaw:?}");
+    }
 }
 
 #[test]
