@@ -1,7 +1,7 @@
 /** The focus stays in the cluster when the control that has it is disabled or disappears. */
 import type { Locator } from "@playwright/test";
 import { button, embed, SIZES } from "../arrangement/embed.js";
-import { expect, goTo, nextFrames, openAsVisitor, test } from "../cluster.js";
+import { clickOnStage, expect, goTo, nextFrames, openAsVisitor, test } from "../cluster.js";
 import { use } from "../menus.mjs";
 
 async function expectFocusIn(cluster: Locator): Promise<void> {
@@ -52,6 +52,18 @@ test("the focus survives “Replay”, but a reader may leave the cluster", asyn
 
   await button(cluster, "Explain").focus();
   await button(cluster, "Explain").blur();
+  await nextFrames(page, 4);
+  expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
+});
+
+test("a press beside the cluster closes its menu, and leaves the focus to the page", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await embed(page, "window");
+  await cluster.evaluate((element) => element.insertAdjacentHTML("beforebegin", "<p>Beside</p>"));
+  await clickOnStage(cluster, 1);
+  await expect(cluster.getByRole("menuitem").first()).toBeVisible();
+  await page.getByText("Beside").click();
   await nextFrames(page, 4);
   expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
 });

@@ -117,6 +117,8 @@ test("a window without room for the buttons has the hint, and heals on the stage
   sharedPage: page,
 }) => {
   const cluster = await openAsVisitor(page);
+  // In the opening, the headline has its own invitation.
+  await call(cluster, (element) => element.open({ replicas: 5, seed: 1 }));
   await goTo(cluster, 500_000);
   for (const [width, height, fit] of [
     [360, 740, false],

@@ -7,7 +7,7 @@ import { acceptDrops } from "../../cluster/controls/scenario-file.js";
 import { RaftStage } from "../../cluster/stage/raft-stage.js";
 import { RaftStageA11y } from "../../cluster/stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../../cluster/ui/define.js";
-import { followFocusOut } from "../../cluster/ui/focus.js";
+import { keepFocusIn } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
 import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
@@ -97,7 +97,7 @@ export class ClusterView implements ReactiveController {
     submitByScript(host);
     shieldComposition(host);
     // The guide moves the focus by itself.
-    host.addEventListener("focusout", (event) => controller.narrator.room && followFocusOut(event));
+    keepFocusIn(host, () => controller.narrator.room !== undefined);
     host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
     host.addController(this);

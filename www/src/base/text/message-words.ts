@@ -238,7 +238,9 @@ function sentencesOf(
       if (behind) {
         // A log that is not shorter has lost by its last term (§5.4.1).
         const isAsLong = sender && receiver && receiver.log.last_index >= sender.log.last_index;
-        return isAsLong ? words.last_term_is_older : words.log_is_behind;
+        // Either log may have grown since the refusal.
+        const isOlder = (receiver?.log.terms.at(-1) ?? 0) < (sender?.log.terms.at(-1) ?? 0);
+        return isAsLong && isOlder ? words.last_term_is_older : words.log_is_behind;
       }
       if (isTrial) {
         return words.would_not_vote;

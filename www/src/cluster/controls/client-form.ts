@@ -2,7 +2,7 @@
  * The row in which the user acts as a client. It sends a put or a get, and shows the request's
  * state. A menu holds the other operations and the options.
  */
-import { html, nothing } from "lit";
+import { html, nothing, type PropertyValues } from "lit";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
@@ -20,6 +20,7 @@ import { say } from "../../base/text/say.js";
 import { NoWorldError } from "../../base/wasm/errors.js";
 import type { State } from "../../model/core/state.js";
 import { choiceField, select } from "../ui/fields.js";
+import { focusPath, restoreFocus } from "../ui/focus.js";
 import { personIcon, restartIcon } from "../ui/icons.js";
 import { menu, menuLine } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
@@ -146,6 +147,13 @@ export class RaftClientForm extends Part {
         ${request?.state === "answered" ? this.#replayButton() : nothing}
       </div>
     </div>`;
+  }
+
+  /** “Replay” may disappear while it has the focus, and only Chromium reports that. */
+  protected override update(changed: PropertyValues): void {
+    const path = focusPath(this);
+    super.update(changed);
+    restoreFocus(path);
   }
 
   override stateChanged(before: State, after: State): void {

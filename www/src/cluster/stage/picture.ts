@@ -52,9 +52,13 @@ export function fallbackPicture(run: RunningWorld, state: State, exerciseTitle?:
   return asSvgText(stillOfRun(run, state, { ...format, describe, title: exerciseTitle }));
 }
 
-/** Omits the words about majorities, which could answer an exercise's question. */
+/** Omits the words about majorities and the marks in the logs, which could answer an exercise's question. */
 const exercisePicture: DescribeFrame = (...inputs) => {
   const { scene, look } = framePicture(...inputs);
-  const replicas = scene.replicas.map((replica) => ({ ...replica, shortfall: undefined }));
+  const replicas = scene.replicas.map((replica) => ({
+    ...replica,
+    shortfall: undefined,
+    log: replica.log && { ...replica.log, skipped: undefined, progress: undefined },
+  }));
   return { scene: { ...scene, replicas }, look };
 };

@@ -137,10 +137,10 @@ export class RaftBranches extends Part {
         font-size: 0.8125rem;
         white-space: nowrap;
       }
-      .tools button:enabled {
+      .tools button:enabled:not([aria-disabled]) {
         color: var(--_accent);
       }
-      .tools button:disabled {
+      .tools button:is(:disabled, [aria-disabled]) {
         border-color: transparent;
       }
       .undo {

@@ -46,13 +46,28 @@ export function catchLostFocus(): void {
   document.addEventListener("click", check, { capture: true });
 }
 
-/** Keeps the focus inside the listening element, if a control has lost it by disappearing. */
-export async function followFocusOut(event: Event): Promise<void> {
+/** The elements under the latest press of a pointer, unless a key has been pressed since. */
+let pressed: WeakSet<EventTarget> | undefined;
+
+function notePress(event: Event): void {
+  pressed = event.type === "pointerdown" ? new WeakSet(event.composedPath()) : undefined;
+}
+
+/** Keeps the focus inside an element, if a control loses it by disappearing while `isWanted` holds. */
+export function keepFocusIn(host: HTMLElement, isWanted: () => boolean): void {
+  for (const type of ["pointerdown", "keydown"]) {
+    host.ownerDocument.addEventListener(type, notePress, { capture: true });
+  }
+  host.addEventListener("focusout", (event) => isWanted() && followFocusOut(event, host));
+}
+
+async function followFocusOut(event: Event, host: HTMLElement): Promise<void> {
   const whole = event.composedPath();
-  const path = whole.slice(0, whole.indexOf(event.currentTarget as EventTarget));
+  const path = whole.slice(0, whole.indexOf(host));
   // The event comes just before a control is removed. One that is still there has been left by the user.
   await Promise.resolve();
-  if (!isShown(path[0])) {
+  // A press on the page around the element closes a menu, and the focus then belongs to that page.
+  if (!isShown(path[0]) && (pressed?.has(host) ?? true)) {
     // The control's own code may know a better place.
     await new Promise(requestAnimationFrame);
     restoreFocus(path);

@@ -2,6 +2,7 @@
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import type { MessageKind, View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
+import { PERSON } from "../../base/wasm/person.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
@@ -101,9 +102,11 @@ function wordsOf(message: MessageInFlight, view: View): Partial<Message> {
   return explains ? { speech: said } : {};
 }
 
-/** True if a read waits at a leader, or at a follower that has asked this leader. */
-function hasWaitingRead({ replicas }: View, id: number): boolean {
-  return replicas.some((it) => it.waiting_reads > 0 && (it.id === id || it.leader === id));
+/** True if the user's read waits at a leader, or at a follower that has asked this leader. */
+function hasWaitingRead({ replicas, clients }: View, id: number): boolean {
+  const own = clients[PERSON - 1]?.current;
+  const asked = own && "get" in own.operation ? replicas[(own.asked ?? 0) - 1] : undefined;
+  return asked !== undefined && asked.waiting_reads > 0 && (asked.id === id || asked.leader === id);
 }
 
 function withTally(replica: Replica, fact: Fact | undefined): Replica {

@@ -180,20 +180,22 @@ export class HopFinder {
     const earlier = mayProceed
       ? ofTerm.filter((it) => !it.held && advancesLog(it, leader.id, followers))
       : [];
+    // No message leaves a replica while it writes this entry, or an earlier one, to its disk.
+    const isWriting = view.replicas.some(
+      ({ status, term, writing }) => status === "running" && term === leader.term && writing,
+    );
     // A probe leaves the next index unchanged, so the follower's log is asked too.
     const isUnsent = followers
       .filter(({ id }) => areLinked(view, leader.id, id))
       .every((it) => it.next_index <= index && world.entry(it.id, index)?.term !== leader.term);
-    if (mayProceed && isUnsent && followedMessages.length === 0) {
+    // If nothing earlier is under way, the entry has been sent and lost.
+    const isBehindOthers = isWriting || earlier.length > 0;
+    if (mayProceed && isUnsent && isBehindOthers && followedMessages.length === 0) {
       return { hop: { kind: "queued", ...copies }, followedMessages: earlier };
     }
     const hasReplies =
       replies.some((it) => it.view.lost_us === undefined) || awaited.length < followers.length;
     const hop = { kind: hasReplies ? "replies" : "entry", ...copies } as const;
-    // No message leaves a replica while it writes this entry, or an earlier one, to its disk.
-    const isWriting = view.replicas.some(
-      ({ status, term, writing }) => status === "running" && term === leader.term && writing,
-    );
     if (isWriting || followedMessages.some(({ held }) => !held)) {
       return { hop, followedMessages };
     }

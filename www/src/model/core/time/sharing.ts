@@ -94,7 +94,7 @@ export class Sharing {
     }
     const { isHeavy } = time;
     const plays = (shared.view && !written.paused ? !view.paused : pace.willPlay) && !isHeavy;
-    // An open dialog keeps its hold.
+    // A run that will play when a dialog closes must not play before.
     if (!plays || !pace.willPlay) {
       pace.playing = plays;
     }
