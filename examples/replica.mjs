@@ -12,7 +12,7 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { describe, Node, ready } from "raftarium/core";
+import { describe, Node, ready } from "raftarium/node";
 
 const TICK_US = 10_000;
 /** The time after which a request is sent to the same leader again. */
@@ -25,8 +25,8 @@ const TIMEOUT_US = 800_000;
 const SNAPSHOT_ENTRIES = 8;
 
 /** @typedef {{ src: string, body: any, now_us?: number }} Line */
-/** @typedef {import("raftarium/core").NodeRequest & import("raftarium/core").NodeSession} Request */
-/** @typedef {import("raftarium/core").NodeWrite} Write */
+/** @typedef {import("raftarium/node").NodeRequest & import("raftarium/node").NodeSession} Request */
+/** @typedef {import("raftarium/node").NodeWrite} Write */
 
 /** @type {Node} */
 let node;
@@ -199,7 +199,7 @@ function flush() {
   }
 }
 
-/** Answers a client, unless that has happened already. @type {(request: Request, reply: import("raftarium/core").NodeReply) => void} */
+/** Answers a client, unless that has happened already. @type {(request: Request, reply: import("raftarium/node").NodeReply) => void} */
 function finish({ type, client, sequence }, { value, swapped }) {
   const waiting = pending.get(client);
   if (waiting?.request.sequence !== sequence) return;
@@ -224,7 +224,7 @@ function report() {
   reported = state;
 }
 
-/** @param {import("raftarium/core").NodeOperation} operation */
+/** @param {import("raftarium/node").NodeOperation} operation */
 function label(operation) {
   if (operation.type === "cas") return `${operation.key}:${operation.expected}→${operation.value}`;
   return operation.type === "put" ? `${operation.key}=${operation.value}` : operation.type;

@@ -114,8 +114,13 @@ impl Values {
     /// True if a field may hide this value, which was not seen in entries.
     pub(super) fn may_hide(&self, value: &str) -> bool {
         let trail = &self.trails[self.places[value.as_bytes()]];
-        // A value that a follower sent, or that reached only one replica, may be in a forwarded request or answer.
-        self.long_fields.len() > trail.older_fields && trail.followers.len() <= 1
+        self.long_fields.len() > trail.older_fields && !trail.is_in_entry()
+    }
+
+    /// True if most values were seen in entries. Any datagram that shows a value is then taken for a copy.
+    fn are_mostly_plain(&self) -> bool {
+        let plain = self.trails.iter().filter(|trail| trail.is_in_entry());
+        plain.count() * 2 > self.trails.len()
     }
 
     /// True if a field may have hidden the value between one of its `holders` and another replica, by this time.
@@ -153,6 +158,11 @@ impl Receipt {
 }
 
 impl Trail {
+    /// A value that a follower sent, or that reached only one replica, may be in a forwarded request or answer instead.
+    fn is_in_entry(&self) -> bool {
+        self.followers.len() > 1
+    }
+
     /// Records a datagram that shows the value.
     fn record(&mut self, receipts: &[Receipt], is_from_leader: bool) {
         self.is_sent = true;
@@ -202,7 +212,7 @@ impl Simulator {
         let node = self.ids[by].clone();
         let receipt = trail.receipts.iter().find(|receipt| receipt.node == by);
         let holders = self.holders(trail, leader, self.now_us);
-        let may_be_hidden = values.may_hide(value)
+        let may_be_hidden = values.may_hide(value) && !values.are_mostly_plain()
             || !holders.contains(&by) && values.may_have_spread(trail, &holders, self.now_us);
         let rest = if by == leader {
             let clue = CourseClue::AcknowledgedItself { node };

@@ -1,5 +1,5 @@
 //! Runs hundreds of random worlds with random faults: see `raftarium::adversary`. A failure names its seed,
-//! and `raftarium replay --seed N` reproduces it. To run more worlds:
+//! and `raftarium replay --seed N` reproduces it, except in the campaign on the paper's Raft. To run more worlds:
 //!
 //! ```text
 //! cargo run --release -- swarm --seeds 1..100001

@@ -75,13 +75,21 @@ pub(super) fn of_single_replica(timeline: &Timeline, failure: &Failure) -> Optio
         }
         return Some(diagnosis);
     }
-    if has_role(Role::Candidate) || has_role(Role::PreCandidate) {
+    let mut diagnosis = if has_role(Role::Candidate) || has_role(Role::PreCandidate) {
         let clue = Clue::Fact(sentence!(candidate_did_not_win, node, term));
-        return Some(Diagnosis::certain(Cause::OwnVoteNotCounted, clue));
+        Diagnosis::certain(Cause::OwnVoteNotCounted, clue)
+    } else if has_log {
+        let length = Seconds(timeline.end_us);
+        let clue = Clue::Fact(sentence!(started_no_election, node, length));
+        Diagnosis::certain(Cause::NoElection, clue)
+    } else {
+        return None;
+    };
+    // Only a refusal shows that the request waits for a leader, and is not just ignored by the store.
+    if !is_refused {
+        diagnosis.causes.push(Cause::Store);
     }
-    let length = Seconds(timeline.end_us);
-    let clue = Clue::Fact(sentence!(started_no_election, node, length));
-    (has_log && is_refused).then(|| Diagnosis::certain(Cause::NoElection, clue))
+    Some(diagnosis)
 }
 
 /// Returns the time since which a stage has waited for the answer to a request, if that is why it failed.

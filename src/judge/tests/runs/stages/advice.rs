@@ -87,6 +87,11 @@ fn a_single_replica_that_cannot_elect_itself_or_commit_is_not_blamed_for_its_sto
         // This solution serves from its store, whether or not it leads.
         (Elections, "ignores:write", &[Store]),
         (Elections, "ignores:write stops-timer:init", &[Store]),
+        (
+            Elections,
+            "ignores:write counts-only-on-reply",
+            &[OwnVoteNotCounted, Store],
+        ),
     ] {
         let run = judge(&test.settings(), solution(stage, bug));
         let seen = (run.failure.unwrap().causes, run.test.unwrap().rule_broke);
