@@ -1,6 +1,8 @@
 /** Tests that a narration's steps follow the running world. */
 
+import type { StoryStep } from "../../pkg/raftarium.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
+import { captionsAt } from "../../src/model/core/time/captions.js";
 import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";
@@ -137,4 +139,23 @@ test("time runs at its speed even if a host calls play() before every frame", ({
   }
   // The first frame only starts the clock.
   expect(lab.view.now_us).toBe(300_000);
+});
+
+test("a recording keeps its own captions under a built-in title, but not the built-in ones", ({
+  lab,
+}) => {
+  lab.open("failover", 300_000);
+  lab.apply({ crash: { replica: 1 } });
+  const recording = lab.simulation.recording();
+  const builtIn = recording.scenario.story as StoryStep[];
+  const captionsOf = (story: StoryStep[]) => {
+    lab.open({ ...recording, scenario: { ...recording.scenario, story } }, 400_000);
+    return captionsAt(lab.controller.state, lab.view.events).map(({ say }) => say);
+  };
+  const own = { at_us: 300_000, say: "R1 crashes." };
+  expect(captionsOf([own])).toEqual([own.say]);
+  expect(captionsOf([...builtIn.slice(0, 1), own])).toHaveLength(2);
+  expect(captionsOf(builtIn)).toEqual([]);
+  // A reader may have saved the run before a caption was reworded.
+  expect(captionsOf(builtIn.with(0, { say: "An older wording." }))).toEqual([]);
 });

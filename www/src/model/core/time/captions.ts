@@ -5,6 +5,7 @@
 import type { Intervention, StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { FIRST_SCENARIO, type State } from "../state.js";
+import { inCopy } from "../world/copies.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 type Step = DeepRequired<StoryStep>;
@@ -58,8 +59,31 @@ export function narrationNow(
 export function mayNarrateRecording({ run, shipped, source }: State): boolean {
   // A link leaves its scenario as the source. It does not say whether the steps' author or a reader made its actions.
   const isLink = typeof source === "object" && "story" in source && Array.isArray(source.story);
-  const isShipped = shipped.some(({ title }) => title === run?.scenario.title);
-  return Boolean(run?.recorded.length) && !isShipped && !isLink;
+  return run !== undefined && run.recorded.length > 0 && !isLink && !isBuiltIn(run, shipped);
+}
+
+/** The captions of the built-in scenarios by name. Each is read once, because every frame asks. */
+const builtInCaptions = new Map<string, readonly string[]>();
+
+/**
+ * True if the narration is that of a built-in scenario. An author may have chosen the same title, so most
+ * captions must be the same too. A few may have been reworded since the run was saved.
+ */
+function isBuiltIn({ scenario }: RunningWorld, shipped: State["shipped"]): boolean {
+  const name = shipped.find(({ title }) => title === scenario.title)?.name;
+  // A single text has no captions to keep, and older versions of the built-in scenarios had one.
+  if (name === undefined || typeof scenario.story === "string") {
+    return name !== undefined;
+  }
+  const builtIn = builtInCaptions.get(name) ?? captionsOf(name);
+  builtInCaptions.set(name, builtIn);
+  const same = scenario.story.filter(({ say }) => builtIn.includes(say));
+  return same.length > scenario.story.length / 2;
+}
+
+function captionsOf(name: string): string[] {
+  const { story = "" } = inCopy(name, 1, (world) => world.scenario());
+  return typeof story === "string" ? [] : story.map(({ say }) => say);
 }
 
 /** Returns the actions up to an event that the narration's author did not make. */
