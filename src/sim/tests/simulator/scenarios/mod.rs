@@ -2,6 +2,7 @@
 
 mod basics;
 mod beyond;
+mod figures;
 mod logs;
 mod show;
 mod steps;

@@ -1,0 +1,128 @@
+//! Tests the claims of the gallery's captions that no goal can state: votes, next indices, stores and answers.
+//! The goals in the root crate's `src/lesson/scenarios` test the others.
+
+use raftarium_raft::kv::Answer;
+use raftarium_raft::{LogIndex, ReplicaId, Term};
+use raftarium_sim::view::ReplicaView;
+
+use super::show::{SECOND, Show, replica};
+
+const R1: ReplicaId = ReplicaId(1);
+const R2: ReplicaId = ReplicaId(2);
+const R3: ReplicaId = ReplicaId(3);
+
+/// Runs a scenario up to the moment of a caption. The first caption has the number 0.
+fn at_caption(name: &str, caption: usize) -> Show {
+    let mut ahead = Show::of(name);
+    ahead.at(SECOND);
+    let mut show = Show::of(name);
+    show.at(ahead.world.story()[caption].at_us);
+    show
+}
+
+fn view_of(show: &Show, id: ReplicaId) -> ReplicaView {
+    replica(&show.world.view(), id).clone()
+}
+
+fn pairs(show: &Show, id: ReplicaId) -> Vec<String> {
+    let store = show.store(id).into_iter();
+    store
+        .map(|pair| format!("{}={}", pair.key, pair.value))
+        .collect()
+}
+
+fn answers(show: &Show) -> Vec<Answer> {
+    let answers = show.answers(0, SECOND).into_iter();
+    answers.map(|(answer, _)| answer).collect()
+}
+
+#[test]
+fn two_candidates_get_each_vote_once() {
+    for caption in [3, 4, 5] {
+        let show = at_caption("two-candidates", caption);
+        let votes = [R1, R2, R3].map(|id| view_of(&show, id).voted_for);
+        assert_eq!(votes, [R2, R2, R3].map(Some));
+        assert_eq!(show.elections(0, SECOND), [(R2, Term(1)), (R3, Term(1))]);
+        assert_eq!(view_of(&show, R3).votes, [R3]);
+    }
+}
+
+#[test]
+fn a_refusal_makes_the_leader_back_up() {
+    let next_index_at = |caption| {
+        let show = at_caption("log-repair", caption);
+        let leader = show.world.replica_detail(R1, 0).expect("it is there");
+        let follower = leader.followers.iter().find(|follower| follower.id == R2);
+        follower.expect("R2 follows").next_index
+    };
+    assert_eq!([5, 6].map(next_index_at), [LogIndex(4), LogIndex(2)]);
+}
+
+#[test]
+fn the_longest_log_is_refused_by_a_replica_that_has_not_voted() {
+    let show = at_caption("refused-vote", 5);
+    let voter = view_of(&show, R1);
+    assert_eq!(voter.term, view_of(&show, R2).term);
+    assert_eq!(voter.voted_for, None);
+    let show = at_caption("refused-vote", 7);
+    assert_eq!(view_of(&show, R2).voted_for, Some(R1));
+}
+
+#[test]
+fn an_unfinished_put_takes_effect_without_an_answer() {
+    let show = at_caption("unfinished-put", 5);
+    assert_eq!(pairs(&show, R3), ["x=1"]);
+    assert_eq!(answers(&show), []);
+}
+
+#[test]
+fn without_a_quorum_the_stores_keep_their_value() {
+    let show = at_caption("quorum", 4);
+    assert_eq!([R1, R2].map(|id| pairs(&show, id)), [["x=1"], ["x=1"]]);
+}
+
+#[test]
+fn terms_and_votes_persist_and_stores_are_rebuilt() {
+    let restarted = at_caption("persistence", 3);
+    let end = at_caption("persistence", 6);
+    for id in [R1, R2, R3] {
+        let view = view_of(&restarted, id);
+        assert_eq!((view.term, view.voted_for), (Term(1), Some(R2)));
+        assert_eq!(view.keys, 0);
+        assert_eq!(pairs(&end, id), ["x=1", "y=2"]);
+    }
+    assert_eq!(pairs(&at_caption("persistence", 5), R3), ["x=1", "y=2"]);
+}
+
+#[test]
+fn a_retry_is_answered_but_not_applied() {
+    assert_eq!(pairs(&at_caption("retry", 2), R2), ["x=1"]);
+    let show = at_caption("retry", 6);
+    assert_eq!(answers(&show), [Answer::Written, Answer::Written]);
+    for id in [R1, R2, R3] {
+        assert_eq!(pairs(&show, id), ["x=2"]);
+    }
+}
+
+#[test]
+fn a_safe_read_waits_instead_of_returning_the_old_value() {
+    let show = at_caption("safe-read", 7);
+    assert_eq!(pairs(&show, R2), ["x=1"]);
+    assert_eq!(view_of(&show, R2).waiting_reads, 1);
+    let value = |text: &str| Answer::Value {
+        value: Some(text.to_owned()),
+    };
+    assert_eq!(
+        answers(&at_caption("safe-read", 9)),
+        [Answer::Written, value("1"), Answer::Written, value("2")]
+    );
+}
+
+#[test]
+fn a_snapshot_replaces_the_entries_on_both_replicas() {
+    for (caption, id) in [(3, R2), (5, R3)] {
+        let show = at_caption("snapshot", caption);
+        assert_eq!(view_of(&show, id).log.first_index, LogIndex(5));
+        assert_eq!(pairs(&show, id), ["x=3", "y=2"]);
+    }
+}
