@@ -1,5 +1,6 @@
 /** At every width, each menu is short, opens at what was pressed, and works by keyboard. */
 import type { Locator } from "@playwright/test";
+import { SUCCESSORS } from "../../src/base/text/scenarios.js";
 import { REACH } from "../../src/cluster/stage/menu/placing.js";
 import { call, expect, goTo, showAllActions, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
@@ -77,13 +78,12 @@ for (const size of ["window", "frame", "phone"] as const) {
         .flat()
         .filter((name) => !names.includes(name)),
     ).toEqual(["Copy link"]);
-    // A candidate catches up in `fast-clock`, which is not in the paper.
     const shipped = await call(cluster, (it) =>
       it.controller.state.shipped.map(({ name }) => name),
     );
-    expect(shipped.filter((name) => !reached.some((it) => it.scenario === name))).toEqual([
-      "fast-clock",
-    ]);
+    expect(shipped.filter((name) => !reached.some((it) => it.scenario === name))).toEqual(
+      shipped.filter((name) => SUCCESSORS.has(name)),
+    );
 
     const menu = cluster.locator("raft-action-menu");
     for (const name of ["replica 1", "replica 2", "replica 4", "link", "client"]) {

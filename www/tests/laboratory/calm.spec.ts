@@ -238,6 +238,8 @@ test("scenarios are found by their words", async ({ sharedPage: page }) => {
   await expect(list.locator("[value=split-vote]")).toHaveCount(0);
   await field.fill("prevote");
   await expect(list.locator("[value=pre-vote]")).toBeVisible();
+  await expect(list.locator("[value=pre-vote]")).toHaveText("Rejoining with pre-vote");
+  await expect(list.locator("[value=pre-vote-resets-timer]")).toContainText("planted flaw");
   await field.fill("paxos (");
   await expect(list.getByRole("status")).toHaveText("No scenario has all of these words.");
   await field.fill("fifty-one");
@@ -253,9 +255,13 @@ test("the search offers a demonstration of each basic feature first", async ({
 }) => {
   const list = await openMenu(await openPage(page), "Scenario:");
   for (const [name, queries] of Object.entries({
-    "replicated-put": ["put", "get", "redirect", "redirects", "commit", "quorum"],
+    "replicated-put": ["put", "get", "redirect", "redirects", "agreement"],
+    quorum: ["commit", "quorum", "lost-majority"],
     "first-election": ["election", "elections"],
-    "lost-answer": ["retry", "retries"],
+    retry: ["retry", "retries", "exactly once", "lost-answer", "An answer is lost"],
+    partition: ["split brain", "stale leader", "minority-partition"],
+    snapshot: ["compaction", "snapshot-catch-up"],
+    "unfinished-put": ["leader-crash"],
     batching: ["batch", "Batching"],
   })) {
     for (const query of queries) {

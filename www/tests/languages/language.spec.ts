@@ -166,7 +166,7 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await check(cluster.locator("raft-help b"));
   await page.keyboard.press("Escape");
   for (const [dialog, part] of [
-    ["raft-scenario-picker", "raft-scenarios [value]"],
+    ["raft-scenario-picker", "raft-scenarios [aria-expanded]"],
     ["raft-export-dialog", "raft-export-dialog select"],
     ["raft-embed-dialog", "raft-snippet select"],
   ] as const) {

@@ -8,36 +8,35 @@ interface Topic {
   readonly names: readonly string[];
 }
 
-const topics = (): readonly Topic[] => [
+/** The figures of the manual's gallery, in the order of a chapter on Raft. */
+const mainTopics = (): readonly Topic[] => [
+  { title: words.leader_election, names: ["first-election", "two-candidates", "split-vote"] },
+  { title: words.log_replication, names: ["replicated-put", "quorum", "log-repair", "batching"] },
   {
-    title: words.start_here,
-    names: ["agreement", "first-election", "replicated-put", "leader-crash"],
+    title: words.failures_and_safety,
+    names: ["failover", "partition", "refused-vote", "unfinished-put", "figure-8", "persistence"],
   },
   {
+    title: words.clients_snapshots_members,
+    names: ["retry", "safe-read", "snapshot", "joint-consensus"],
+  },
+];
+
+const furtherTopics = (): readonly Topic[] => [
+  {
     title: words.when_something_fails,
-    names: [
-      "failover",
-      "minority-partition",
-      "majority-partition",
-      "lost-majority",
-      "power-cut",
-      "lossy-network",
-      "slow-disk",
-      "disruptive-clock",
-    ],
+    names: ["majority-partition", "lossy-network", "slow-disk", "disruptive-clock"],
   },
   {
     title: words.elections,
-    names: ["split-vote", "one-way-cut", "deaf-leader", "leadership-transfer"],
+    names: ["one-way-cut", "deaf-leader", "leadership-transfer", "remove-the-leader"],
   },
   {
     title: words.elections_that_disturb_nobody,
     names: ["without-pre-vote", "pre-vote", "check-quorum", "bridge"],
   },
-  { title: words.the_log, names: ["diverging-log", "figure-8", "snapshot-catch-up"] },
-  { title: words.clients, names: ["lost-answer", "request-without-leader", "session-expiry"] },
-  { title: words.reads, names: ["read-index", "lease-read", "stale-lease"] },
-  { title: words.the_cluster_changes, names: ["membership-change", "remove-the-leader"] },
+  { title: words.clients, names: ["request-without-leader", "session-expiry"] },
+  { title: words.reads, names: ["lease-read", "stale-lease"] },
   { title: words.many_and_fast, names: ["big-cluster", "batching", "pipelining", "quorum-first"] },
 ];
 
@@ -82,26 +81,46 @@ const bugTopics = (): readonly Topic[] => [
 ];
 
 /** The scenarios that still open by name, each with the scenario that the menu offers in its place. */
-const SUCCESSORS = new Map<unknown, string>([["fast-clock", "disruptive-clock"]]);
+export const SUCCESSORS: ReadonlyMap<unknown, string> = new Map([
+  ["agreement", "replicated-put"],
+  ["diverging-log", "log-repair"],
+  ["fast-clock", "disruptive-clock"],
+  ["leader-crash", "unfinished-put"],
+  ["lost-answer", "retry"],
+  ["lost-majority", "quorum"],
+  ["membership-change", "joint-consensus"],
+  ["minority-partition", "partition"],
+  ["power-cut", "persistence"],
+  ["read-index", "safe-read"],
+  ["snapshot-catch-up", "snapshot"],
+]);
+
+/** The parts of the menu: the gallery's figures, the other correct clusters, and the planted flaws. */
+export type Section = "main" | "further" | "flawed";
 
 export interface Chapter {
   readonly title: string;
+  readonly section: Section;
   readonly scenarios: readonly ShippedTitle[];
 }
 
 /** Groups the shipped scenarios into chapters. Those with a flaw come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
-  const placed = new Set([...topics(), ...bugTopics()].flatMap(({ names }) => names));
+  const topics = [...mainTopics(), ...furtherTopics(), ...bugTopics()];
+  const placed = new Set(topics.flatMap(({ names }) => names));
   const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));
-  const chapter = ({ title, names }: Topic) => ({
-    title,
-    scenarios: names.flatMap((name) => shipped.filter((scenario) => scenario.name === name)),
-  });
+  const correct = others.filter(({ flaw }) => flaw === undefined).map(({ name }) => name);
+  const flawed = others.filter(({ flaw }) => flaw !== undefined).map(({ name }) => name);
+  const chapters = (section: Section, ofSection: readonly Topic[]) =>
+    ofSection.map(({ title, names }) => ({
+      title,
+      section,
+      scenarios: names.flatMap((name) => shipped.filter((scenario) => scenario.name === name)),
+    }));
   return [
-    ...topics().map(chapter),
-    { title: words.more, scenarios: others.filter(({ flaw }) => flaw === undefined) },
-    ...bugTopics().map(chapter),
-    { title: words.bugs_differ, scenarios: others.filter(({ flaw }) => flaw !== undefined) },
+    ...chapters("main", mainTopics()),
+    ...chapters("further", [...furtherTopics(), { title: words.more, names: correct }]),
+    ...chapters("flawed", [...bugTopics(), { title: words.bugs_differ, names: flawed }]),
   ].filter(({ scenarios }) => scenarios.length > 0);
 }
 

@@ -6,7 +6,7 @@ import stage from "../../../../src/text/en/stage-menus.json" with { type: "json"
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { ruleDescription } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
-import { type Chapter, chaptersOf } from "../../base/text/scenarios.js";
+import { type Chapter, chaptersOf, type Section } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { openFile } from "../controls/scenario-file.js";
@@ -15,6 +15,7 @@ import { closeMenuAround, commandLine, menuLine, pagesOf } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { scenarioLabel } from "./scenario-label.js";
 import { searchScenarios } from "./scenario-search.js";
 
 type Line = ShippedTitle | Folder;
@@ -100,8 +101,8 @@ export class RaftScenarios extends Part {
 
   #top() {
     const { query } = this;
-    const all = this.isOpen ? chaptersOf(this.controller.state.shipped) : [];
-    const found = query ? searchScenarios(all, query, this.#narrations()) : undefined;
+    const shipped = this.isOpen ? this.controller.state.shipped : [];
+    const found = query ? searchScenarios(shipped, query, this.#narrations()) : undefined;
     const count = found?.length;
     return html`<input
         class="line"
@@ -121,7 +122,7 @@ export class RaftScenarios extends Part {
         }}
       />
       <p class="muted" role="status">${count === 0 ? words.no_scenario : count && say(words.scenario_count, { count })}</p>
-      ${this.#lines(found ?? outline(all))}
+      ${this.#lines(found ?? outline(chaptersOf(shipped)))}
       <div ?hidden=${found !== undefined}>${this.#otherStarts()}</div>`;
   }
 
@@ -140,8 +141,14 @@ export class RaftScenarios extends Part {
             value=${line.name}
             aria-current=${line.name === this.controller.state.source ? "true" : nothing}
             @click=${() => this.#open(line.name)}
-          >${translated(line.title)}</button>`,
+          >${this.#label(line)}</button>`,
     );
+  }
+
+  /** Returns a scenario's line. A search mixes the folders, so its results mark the flaws. */
+  #label(scenario: ShippedTitle): string {
+    const title = scenarioLabel(scenario);
+    return this.query && scenario.flaw !== undefined ? say(controls.with_a_bug, { title }) : title;
   }
 
   /** Renders a line that leads to `path`. Unlike a `submenu`, a folder has no elements while it is closed. */
@@ -227,21 +234,17 @@ export class RaftScenarios extends Part {
   }
 }
 
-/** Returns the scenarios of the first chapter, and two folders with the other chapters. */
-function outline([first, ...others]: readonly Chapter[]): Line[] {
-  const folder = (title: string, isFlawed: boolean) => ({
-    title,
-    lines: others
-      .filter(({ scenarios }) => scenarios.every(({ flaw }) => flaw !== undefined) === isFlawed)
-      .map(({ title, scenarios }) => ({ title, lines: scenarios })),
-  });
-  return first
-    ? [
-        ...first.scenarios,
-        folder(words.more_scenarios, false),
-        folder(words.flawed_scenarios, true),
-      ]
-    : [];
+/** Returns a folder for each main chapter, and two folders with the other chapters. */
+function outline(chapters: readonly Chapter[]): Folder[] {
+  const folders = (wanted: Section) =>
+    chapters
+      .filter(({ section }) => section === wanted)
+      .map(({ title, scenarios }) => ({ title, lines: scenarios }));
+  return [
+    ...folders("main"),
+    { title: words.more_scenarios, lines: folders("further") },
+    { title: words.flawed_scenarios, lines: folders("flawed") },
+  ].filter(({ lines }) => lines.length > 0);
 }
 
 /** Keeps typed keys from the page's shortcuts. The menu gets the keys that move through it. */

@@ -3,23 +3,29 @@
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { translated } from "../../base/text/say.js";
-import type { Chapter } from "../../base/text/scenarios.js";
+import { chaptersOf, SUCCESSORS } from "../../base/text/scenarios.js";
+import { scenarioLabel } from "./scenario-label.js";
 
-/** The basic features, by the scenario that demonstrates them. Its narration may use plainer words. */
+/** The features and their usual names, by the scenario that demonstrates them. Its narration may use plainer words. */
 const features = (): Readonly<Record<string, string>> => ({
   "replicated-put": words.features_of_put,
   "first-election": words.features_of_election,
-  "lost-answer": words.features_of_lost_answer,
+  quorum: words.features_of_quorum,
+  partition: words.features_of_partition,
+  retry: words.features_of_retry,
+  "safe-read": words.features_of_safe_read,
+  snapshot: words.features_of_snapshot,
   batching: words.features_of_batching,
 });
 
 /**
- * Returns the scenarios that contain every word of the query, in their name, title, chapter's title,
- * features or text. The demonstration of a matching feature comes first. `texts` has the text of each
- * scenario by its name.
+ * Returns the menu's scenarios that contain every word of the query, in their name, title, label, chapter's
+ * title, features or text. A scenario also has the names and titles of those that it replaces. The scenario
+ * that the query names comes first, and then the demonstration of a matching feature. `texts` has the text
+ * of each scenario by its name.
  */
 export function searchScenarios(
-  chapters: readonly Chapter[],
+  shipped: readonly ShippedTitle[],
   query: string,
   texts: ReadonlyMap<string, string>,
 ): ShippedTitle[] {
@@ -30,13 +36,19 @@ export function searchScenarios(
     return sought.every((word) => text.includes(word));
   };
   const shown = features();
-  const found = chapters.flatMap((chapter) =>
-    chapter.scenarios.filter(({ name, title }) =>
-      matches(name, translated(title), chapter.title, shown[name], texts.get(name)),
+  const namesOf = (name: string) =>
+    shipped
+      .filter((other) => (SUCCESSORS.get(other.name) ?? other.name) === name)
+      .flatMap((other) => [other.name, translated(other.title), scenarioLabel(other)]);
+  const found = chaptersOf(shipped).flatMap((chapter) =>
+    chapter.scenarios.filter(({ name }) =>
+      matches(...namesOf(name), chapter.title, shown[name], texts.get(name)),
     ),
   );
+  const isSought = (text: string) => wordsOf(text).replaceAll(" ", "") === sought.join("");
+  const named = found.filter(({ name }) => namesOf(name).some(isSought));
   const demonstrations = found.filter(({ name }) => matches(shown[name]));
-  return [...new Set([...demonstrations, ...found])];
+  return [...new Set([...named, ...demonstrations, ...found])];
 }
 
 /**
