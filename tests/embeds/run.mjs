@@ -645,9 +645,11 @@ async function showsFourMoments(browser, address) {
   const shown = [];
   for (const cluster of clusters) {
     await cluster.evaluate((element) => element.scrollIntoView());
-    // The cluster is ready once it has reached the moment that its link names.
+    // The cluster is ready once it has reached the moment that its link names, if it has a link.
     await page.waitForFunction(
-      (element) => element.snapshot?.view.now_us > 100_000 && !element.playing,
+      (element) =>
+        element.snapshot?.view.now_us >= (element.hasAttribute("link") ? 100_000 : 0) &&
+        !element.playing,
       await cluster.elementHandle(),
     );
     shown.push(
@@ -662,7 +664,7 @@ async function showsFourMoments(browser, address) {
     [
       { playing: false, at_us: 120_000, leader: undefined },
       { playing: false, at_us: 300_000, leader: 3 },
-      { playing: false, at_us: 2_450_000, leader: 3 },
+      { playing: false, at_us: 0, leader: undefined },
       { playing: false, at_us: 760_000, leader: undefined },
     ],
   );
@@ -674,7 +676,7 @@ async function showsFourMoments(browser, address) {
   await page.close();
   const still = await browser.newPage({ javaScriptEnabled: false });
   await still.goto(where);
-  await still.getByText("R1 was cut off. Its last entries differ").waitFor({ state: "visible" });
+  await still.getByText("R2 is cut off, and appends two entries").waitFor({ state: "visible" });
   await still.close();
 }
 

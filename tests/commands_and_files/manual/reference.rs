@@ -7,7 +7,7 @@ use std::fs;
 
 use raftarium::flaw::Flaw;
 use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{Scenario, ScenarioError, from_json, validate_action};
+use raftarium::sim::scenario::{Scenario, ScenarioError, from_json, shipped, validate_action};
 use raftarium::sim::{Goal, World};
 use serde_json::Value;
 
@@ -68,12 +68,16 @@ const WRITE: &str = r#"{"crash": {"replica": 1, "write": …}}"#;
 const REPLICATION: &str = r#"{"protocol": {"replication": …}}"#;
 const READS: &str = r#"{"protocol": {"check_quorum": true, "reads": …}}"#;
 
+/// The head of the page's last table, all of whose rows are generated.
+const SCENARIOS_HEAD: &str = "| name | subject |\n|---|---|\n";
+
 /// The doc comment of each field or variant, for each type that has a table.
 type Comments = BTreeMap<&'static str, BTreeMap<String, String>>;
 
 #[test]
 fn the_reference_says_what_the_code_says() {
     let page = fs::read_to_string(root().join(PAGE)).expect("the page is there");
+    let (page, _) = page.split_once(SCENARIOS_HEAD).expect("the table is there");
     let mut comments = comments();
     let defaults = serde_json::to_value(Scenario::default()).expect("it is data");
     let mut faults = Vec::new();
@@ -111,7 +115,23 @@ fn the_reference_says_what_the_code_says() {
         }));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert_pinned(PAGE, &renewed);
+    assert_pinned(PAGE, &(renewed + SCENARIOS_HEAD + &other_scenarios()));
+}
+
+/// Returns a row for each scenario without a flaw that the gallery lacks, with its label in the menu.
+fn other_scenarios() -> String {
+    let text_of = |path: &str| fs::read_to_string(root().join(path)).expect("the file is there");
+    let gallery = text_of("docs/src/gallery.md");
+    let labels: BTreeMap<String, String> =
+        serde_json::from_str(&text_of("src/text/en/scenario-labels.json")).expect("it is JSON");
+    let mut rows = String::new();
+    for file in shipped() {
+        if !gallery.contains(&format!("scenario=\"{}\"", file.name)) {
+            let label = labels.get(file.name).map_or(file.title, String::as_str);
+            let _ = writeln!(rows, "| `{}` | {label} |", file.name);
+        }
+    }
+    rows
 }
 
 /// Reads an example as a person would write it.

@@ -1,5 +1,8 @@
 /** Tests opening scenarios from the menu, a file, a drop or an address, including invalid ones. */
+import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import labels from "../../../src/text/en/scenario-labels.json" with { type: "json" };
+import { chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
 import { call, expect, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { openMenu, pickScenario, showTab, use } from "../menus.mjs";
@@ -40,6 +43,19 @@ test("every scenario that ships runs", ({ lab }) => {
     expect(lab.controller.state.failure, name).toBeUndefined();
     expect(lab.view.violation, name).toBeUndefined();
   }
+});
+
+test("the menu leads with the gallery's figures, and has every successor", ({ lab }) => {
+  const { shipped } = lab.controller.state;
+  const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
+  const tags = [...gallery.matchAll(/<raft-cluster scenario="(.+)" level="steps" paused>/g)];
+  const offered = chaptersOf(shipped).flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  // Each figure is followed by its tag to copy.
+  expect(tags.map(([, name]) => name)).toEqual(
+    offered.slice(0, 17).flatMap((name) => [name, name]),
+  );
+  expect(offered).toEqual(expect.arrayContaining([...SUCCESSORS.values()]));
+  expect(shipped.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(labels)));
 });
 
 test("the menu runs the chosen scenario", async ({ page }) => {
