@@ -194,7 +194,7 @@ test("a caption whose event never occurs does not hurry the run for ever", ({ la
 test("a figure ends on its last caption, within five seconds of its being read", ({ lab }) => {
   const { controller } = lab;
   controller.narrator.room = FIGURE;
-  for (const name of ["split-vote", "failover"]) {
+  for (const name of ["figure-8", "failover", "retry"]) {
     play(lab, name);
     let last: string | undefined;
     watch(lab, () => {

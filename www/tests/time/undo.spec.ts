@@ -1,5 +1,6 @@
 /** “Undo” takes back one action of the user, on a branch of its own. */
 import { COMMANDS } from "../../src/model/core/commands.js";
+import { captionsAt } from "../../src/model/core/time/captions.js";
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 
@@ -73,4 +74,19 @@ test("an undo takes only the last action, also after a rewind in a reopened run"
   lab.controller.undo();
   expect(lab.controller.state.status).toContain("R4");
   expect(lab.simulation.recording().interventions).toHaveLength(2);
+});
+
+test("an author's captions end where the reader has undone the author's action", ({ lab }) => {
+  const { controller } = lab;
+  lab.open(
+    { seed: 1, story: [{ say: "Watch." }, { say: "R1 crashes.", at_us: 500_000 }] },
+    500_000,
+  );
+  lab.apply({ crash: { replica: 1 } });
+  lab.open(lab.simulation.recording(), 600_000);
+  const counts = () => [0, Infinity].map((events) => captionsAt(controller.state, events).length);
+  expect(counts()).toEqual([2, 2]);
+  controller.undo();
+  lab.drawFrame();
+  expect(counts()).toEqual([2, 0]);
 });

@@ -14,7 +14,7 @@
  */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
-import { narrationSeed, readersActions } from "../../model/core/time/captions.js";
+import { isChangedBefore, narrationSeed } from "../../model/core/time/captions.js";
 import type { SharedRun } from "../../model/core/time/shared-run.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";
@@ -91,7 +91,7 @@ export class Places {
     if (!state.run || this.#hasGuide || isExercise(state.source)) {
       return false;
     }
-    return narrationSeed(state.run) !== undefined || readersActions(state, Infinity).length > 0;
+    return narrationSeed(state.run) !== undefined || isChangedBefore(state, Infinity);
   }
 
   /** Shows a section as the reader left it. The laboratory begins with a healthy cluster. */

@@ -11,7 +11,7 @@ import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { factText } from "../../model/core/narrator/sentences.js";
 import type { State } from "../../model/core/state.js";
-import { narrationNow, narrationSeed, readersActions } from "../../model/core/time/captions.js";
+import { isChangedBefore, narrationNow, narrationSeed } from "../../model/core/time/captions.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
@@ -186,7 +186,7 @@ export class RaftNarrationPanel extends Part {
 
   get #isChanged(): boolean {
     const { state } = this.controller;
-    return readersActions(state, state.shown.frame?.view.events ?? 0).length > 0;
+    return isChangedBefore(state, state.shown.frame?.view.events ?? 0);
   }
 
   /**

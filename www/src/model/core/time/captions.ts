@@ -59,7 +59,7 @@ export function narrationNow(
 export function mayNarrateRecording({ run, shipped, source }: State): boolean {
   // A link leaves its scenario as the source. It does not say whether the steps' author or a reader made its actions.
   const isLink = typeof source === "object" && "story" in source && Array.isArray(source.story);
-  return run !== undefined && run.recorded.length > 0 && !isLink && !isBuiltIn(run, shipped);
+  return run !== undefined && run.openedActions.length > 0 && !isLink && !isBuiltIn(run, shipped);
 }
 
 /** The captions of the built-in scenarios by name. Each is read once, because every frame asks. */
@@ -87,9 +87,18 @@ function captionsOf(name: string): string[] {
 }
 
 /** Returns the actions up to an event that the narration's author did not make. */
-export function readersActions(state: State, events: number): readonly Intervention[] {
+function readersActions(state: State, events: number): readonly Intervention[] {
   const done = state.run?.interventionsUntil(events) ?? [];
   return done.slice(mayNarrateRecording(state) ? state.run?.openedActionsKept : 0);
+}
+
+/** True if the reader has added an action before this event, or has taken back one of the author's. */
+export function isChangedBefore(state: State, events: number): boolean {
+  const { run } = state;
+  const missing = mayNarrateRecording(state)
+    ? run?.openedActions[run.openedActionsKept]
+    : undefined;
+  return readersActions(state, events).length > 0 || (missing?.after_events ?? Infinity) < events;
 }
 
 /** True while the laboratory shows its first scenario, and the reader has not acted in it. */
@@ -104,7 +113,7 @@ export function captionsAt(state: State, events: number): readonly Step[] {
     return [];
   }
   // Even a request changes who gets which message when, and so perhaps who wins the next election.
-  return narrationSeed(run) !== undefined || readersActions(state, events).length > 0
+  return narrationSeed(run) !== undefined || isChangedBefore(state, events)
     ? []
     : run.scenario.story;
 }
