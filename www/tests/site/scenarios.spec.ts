@@ -54,6 +54,8 @@ test("the menu leads with the gallery's figures, and has every successor", ({ la
   expect(tags.map(([, name]) => name)).toEqual(
     offered.slice(0, 17).flatMap((name) => [name, name]),
   );
+  // “Next scenario” would circle at a name that is offered twice.
+  expect(new Set(offered).size).toBe(offered.length);
   expect(offered).toEqual(expect.arrayContaining([...SUCCESSORS.values()]));
   expect(shipped.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(labels)));
 });

@@ -37,7 +37,7 @@ const furtherTopics = (): readonly Topic[] => [
   },
   { title: words.clients, names: ["request-without-leader", "session-expiry"] },
   { title: words.reads, names: ["lease-read", "stale-lease"] },
-  { title: words.many_and_fast, names: ["big-cluster", "batching", "pipelining", "quorum-first"] },
+  { title: words.many_and_fast, names: ["big-cluster", "pipelining", "quorum-first"] },
 ];
 
 /** The scenarios about broken rules, grouped by the harm that results. */
