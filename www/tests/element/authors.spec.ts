@@ -245,6 +245,13 @@ test("a slip in a captioned tag shows the error and the paragraph, until a scrip
   }
 });
 
+for (const attributes of ['scenario="lesson-44"', 'parts="guide" seed="-1"']) {
+  test(`a tag with ${attributes} shows the default scenario`, async ({ sharedPage: page }) => {
+    const figure = await host(page, `<raft-cluster ${attributes}></raft-cluster>`);
+    await expect(figure.locator("raft-guide")).toBeVisible();
+  });
+}
+
 test("on a phone, “Next” stays in one place under captions of any length", async ({
   sharedPage: page,
 }) => {

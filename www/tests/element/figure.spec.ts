@@ -113,6 +113,7 @@ test("an unplayed figure prints its outcome from a copy, unless its moment was c
   const lesson = (last: object) =>
     `parts="guide" scenario='${JSON.stringify({ title: "Mine", recording: start, steps: [{ say: "First." }, { say: "Last.", ...last }] })}'`;
   const task = { goal: { leaders: 2 }, until_us: 5_000_000 };
+  const story = [{ say: "One." }, { say: "Two.", at_us: 900_000 }];
   const cases = [
     ['scenario="failover" level="steps" paused', /Crashed.*x = 1/],
     [lesson({ at_us: 900_000 }), /^(?!.*Crashed).*x = 7.*First. Last.$/],
@@ -121,6 +122,8 @@ test("an unplayed figure prints its outcome from a copy, unless its moment was c
     [lesson({ at_us: 900_000, task }), /at 0.000 s/],
     [lesson({ at_us: 3_600_000_000 }), /at 0.000 s/],
     [`scenario='{"seed": 1}' paused`, /at 0.000 s/],
+    [`parts="guide" scenario='${JSON.stringify({ story })}'`, /at 0.900 s.*One. Two.$/],
+    ['parts="guide" scenario="agreement"', /at 0.000 s/],
   ] as const;
   const tags = cases.map(([attributes]) => `<raft-cluster ${attributes}></raft-cluster>`);
   await page.setViewportSize({ width: 1280, height: 2000 });
@@ -147,6 +150,26 @@ test("an unplayed figure prints its outcome from a copy, unless its moment was c
   expect((await printed(page)).slice(0, 2)).toEqual(
     Array(2).fill(expect.stringMatching(/at 0.000 s/)),
   );
+});
+
+test("a script can make a figure print its start, although it was never on screen", async ({
+  page,
+}) => {
+  const tag = '<raft-cluster scenario="failover" level="steps" paused></raft-cluster>';
+  await host(page, `${tag}<p style="height: 200vh"></p>${tag}`);
+  const events = await page.evaluateHandle(async () => {
+    const events: string[] = [];
+    for (const name of ["ready", "error"]) {
+      addEventListener(`raft-${name}`, () => events.push(name));
+    }
+    await customElements.whenDefined("raft-cluster");
+    document.querySelectorAll("raft-cluster")[1]?.goTo(0);
+    return events;
+  });
+  expect(await printed(page)).toEqual(
+    [/Crashed/, /at 0.000 s/].map((text) => expect.stringMatching(text)),
+  );
+  expect(await events.jsonValue()).toEqual([]);
 });
 
 test("a cluster whose memory was freed prints as the reader left it", async ({ page }) => {

@@ -1,7 +1,7 @@
 /** `<raft-story layout=slide>`, alone and in the markup of decks. `tests/embeds` has a real deck. */
 import type { Locator } from "@playwright/test";
 import { violations } from "../access/axe.js";
-import { expect, test } from "../cluster.js";
+import { call, expect, ready, test } from "../cluster.js";
 import { notes } from "./notes.js";
 
 const TAG = `<raft-story layout="slide">replicas: A B C D E
@@ -74,4 +74,21 @@ test("Marp's clicker steps through a slide, which is repeated only while it is p
   await expect(pictures(story)).toHaveText(STOPS);
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await expect(pictures(story)).toHaveText(STOPS.slice(1, 2));
+});
+
+test("a cluster that shows only its error has no fragments, until a script uses it", async ({
+  page,
+}) => {
+  const tag = '<raft-cluster parts="guide" scenario="{"><p>Mine.</p></raft-cluster>';
+  await notes(
+    page,
+    `<div class="reveal ready"><div class="slides"><section class="present">${tag}${TAG}`,
+  );
+  const cluster = page.locator("raft-cluster[parts=guide]");
+  const fragments = page.locator("raft-cluster + .raft-steps .fragment");
+  await ready(cluster);
+  await expect(page.locator("raft-story + .raft-steps")).toBeAttached();
+  await expect(fragments).toHaveCount(0);
+  await call(cluster, (element) => element.open("failover"));
+  await expect(fragments).not.toHaveCount(0);
 });

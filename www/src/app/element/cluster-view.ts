@@ -183,7 +183,7 @@ export class ClusterView implements ReactiveController {
     const fits = (text: string) => fitsLine(host.renderRoot, text);
     controller.narrator.room = isGuided ? undefined : { ...narratorRoom(options), fits };
     controller.hasExplain = !isGuided && hasExplain(options);
-    return isGuided ? this.#guided() : laboratory(controller, options);
+    return isGuided ? this.#guided(parts.has("guide")) : laboratory(controller, options);
   }
 
   get #hasLesson(): boolean {
@@ -193,12 +193,12 @@ export class ClusterView implements ReactiveController {
     return this.given.isGuided || isExercise(source) || isHosts;
   }
 
-  #guided() {
+  #guided(isInParts: boolean) {
     const { controller } = this;
     if (GUIDE.value) {
       const { guided, addGuide } = GUIDE.value;
       // Our own site has no paragraph to show instead.
-      const showsOnlyError = this.#fallback.isUnwanted && !controller.fillsWindow;
+      const showsOnlyError = isInParts && this.#fallback.isUnwanted && !controller.fillsWindow;
       const layout = layoutIn(this.#host.layout);
       return guided(addGuide(controller), { layout, showsOnlyError }, () => this.#explore());
     }

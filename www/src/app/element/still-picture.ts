@@ -4,7 +4,7 @@ import { readLesson } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
-import { CORE, enterCore, plain } from "../../base/wasm/load.js";
+import { CORE, enterCore, plain, shippedTitles } from "../../base/wasm/load.js";
 import { COLUMN_WIDTH, layoutOf, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
 import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
@@ -162,7 +162,11 @@ export class StillPicture implements ReactiveController, Observer {
     }
     const lesson = isLesson(source) && enterCore(() => readLesson(plain(source) as string));
     const steps = lesson ? lesson.steps : [];
-    if (steps.some(({ task }) => task)) {
+    const isGuided = this.#stage?.director !== undefined;
+    // The guide shows a built-in scenario as a lesson, which may have tasks too.
+    const builtIn = isGuided && shippedTitles().find(({ name }) => name === source);
+    const shownSteps = builtIn ? enterCore(() => readLesson(builtIn.name)).steps : steps;
+    if (shownSteps.some(({ task }) => task)) {
       return undefined;
     }
     const recording = run.enter((world) => world.recording());
@@ -173,12 +177,14 @@ export class StillPicture implements ReactiveController, Observer {
     const copy = RunningWorld.open(run.clock, recording);
     try {
       copy.enter((world) => goOn(world, endUs));
-      const isGuided = this.#stage?.director !== undefined;
       const parts = isGuided
         ? subjectParts(steps.at(-1)?.layout ?? layoutOf(state), true)
         : this.#partsIn(state.stageMode);
       const title = lesson ? lesson.title : undefined;
-      const caption = lesson ? steps.map(({ say }) => say).join(" ") : captionOf(run, isGuided);
+      const story = lesson ? steps : isGuided ? run.scenario.story : "";
+      const text =
+        typeof story === "string" ? story : story.map(({ say = "" }) => translated(say)).join(" ");
+      const caption = text || captionOf(run, isGuided);
       return this.#page(stillOfRun(copy, state, { parts, title, ...this.#paper() }), caption);
     } finally {
       copy.free("The picture has been printed.");
