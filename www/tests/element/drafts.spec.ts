@@ -1,9 +1,12 @@
 /** An author's captions outlast changes to the run. These tests need no browser. */
+import { createHash } from "node:crypto";
 import { expect, test } from "@playwright/test";
+import words from "../../../src/text/en/embed.json" with { type: "json" };
 import { type Action, readLesson, type Step } from "../../pkg/raftarium.js";
 import { Draft } from "../../src/cluster/captions/draft.js";
 import { givenByLesson } from "../../src/cluster/captions/given.js";
 import { stepsOf } from "../../src/cluster/captions/moments.js";
+import { revise } from "../../src/cluster/captions/revise.js";
 import { Work } from "../../src/cluster/captions/work.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { Driver } from "../driver.js";
@@ -162,4 +165,74 @@ test("a random lesson keeps its steps, and a change loses no text", { tag: "@wid
     expect(() => readLesson(JSON.stringify({ ...lesson, steps })), `seed ${seed}`).not.toThrow();
     author.controller.session.detach();
   }
+});
+
+test("the furthest moment can get a caption too, which stays while the end moves on", () => {
+  const author = new Author('{"seed": 7}');
+  author.controller.time.jumpTo(2_000_000);
+  author.write(/^moment/, "Now.");
+  expect(textsIn(author.draft).at(-2)).toBe("Now.");
+  author.controller.time.jumpTo(6_000_000);
+  const times = stepsIn(author.draft).map(({ at_us }) => at_us);
+  expect(times.slice(-2)).toEqual([2_000_000, 6_000_000]);
+});
+
+test("an action leaves a rewritten end where its author last saw it", () => {
+  const author = new Author('{"seed": 7}');
+  const endUs = () => stepsIn(author.draft).find(({ say }) => say === "End.")?.at_us;
+  author.controller.time.jumpTo(2_000_000);
+  author.write(/^end/, "End.");
+  author.controller.time.jumpTo(6_000_000);
+  expect(endUs()).toBe(6_000_000);
+  author.actAt(7_000_000, CRASH);
+  expect(endUs()).toBe(6_000_000);
+});
+
+test("an inserted step looks like the pasted step before it", () => {
+  const look: Step = { show: ["logs"], layout: "rows", may: ["crash"] };
+  const steps: Step[] = [
+    { say: "First." },
+    { say: "Second.", title: "Two", at_us: 300_000, ...look },
+    { say: "Last.", at_us: 900_000 },
+  ];
+  const recording = { scenario: {}, seed: 7 };
+  const author = new Author(JSON.stringify({ title: "Mine", recording, steps }));
+  author.controller.time.jumpTo(500_000);
+  author.write(/^moment/, "New.");
+  expect(stepsIn(author.draft)[2]).toEqual({ say: "New.", at_us: 500_000, ...look });
+});
+
+test("a run that is too long or too large is refused, and the run and the draft stay", () => {
+  const lateUs = 600_000_000;
+  const other = new Author('{"seed": 7}');
+  other.controller.time.jumpTo(lateUs);
+  const lateMoment = `#${other.controller.sharing.address()?.fragment}`;
+  other.actAt(lateUs, CRASH);
+  const lateAction = other.controller.session.world().enter((world) => world.recording());
+  const lesson = (recording: object, at_us = 0) =>
+    JSON.stringify({ title: "Mine", recording, steps: [{ say: "Only.", at_us }] });
+  // Hashes do not compress.
+  const hashes = Array.from({ length: 110 }, (_, index) =>
+    createHash("sha512").update(String(index)).digest("base64"),
+  );
+  const busy = new Author('{"seed": 7}');
+  for (const [index, hash] of hashes.entries()) {
+    busy.actAt(500_000 + index * 100_000, put(hash));
+  }
+  const manyActions = busy.controller.session.world().enter((world) => world.recording());
+
+  const author = new Author('{"seed": 7}');
+  author.write(/^start/, "Mine.");
+  const { run } = author.controller;
+  for (const [text, cause] of [
+    [lateMoment, words.too_long],
+    [lesson(lateAction), words.too_long],
+    [lesson({ scenario: {}, seed: 7 }, lateUs), words.too_long],
+    [JSON.stringify(manyActions), words.too_large],
+    [JSON.stringify({ story: hashes.join(" ") }), words.too_large],
+  ] as const) {
+    expect.soft(revise(author.controller, text).message).toContain(cause);
+  }
+  expect(author.controller.run === run).toBe(true);
+  expect(textsIn(author.draft)[0]).toBe("Mine.");
 });

@@ -1,7 +1,9 @@
 /** A figure goes from the dialog “Embed” into a page, and back. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import words from "../../../src/text/en/embed.json" with { type: "json" };
 import { filesFor, SYSTEMS, type System, snippet } from "../../src/base/text/snippets.js";
+import { holdsEmbedding } from "../../src/cluster/controls/embedding-code.js";
 import { call, expect, goTo, openPage, test, view } from "../cluster.js";
 import { use } from "../menus.mjs";
 import { EVERY_CASE, seeds } from "../wide.js";
@@ -9,6 +11,9 @@ import { randomRun } from "./random-run.js";
 
 const saved = (name: string) =>
   readFileSync(new URL(`../../../tests/promises/saved/${name}`, import.meta.url), "utf8");
+
+const LINK = /#run[^"]*/.exec(saved("0.9.1/captions-and-picture.html"))?.[0] ?? "";
+const LESSON = { title: "Mine", recording: { scenario: {}, seed: 7 }, steps: [{ say: "First." }] };
 
 const PIECES = [
   ...["It's", '"cut"', "&amp;", "&", "<b>is</b>", "</raft-cluster>", "<raft-cluster x>", "'>"],
@@ -147,6 +152,74 @@ test("older code and plain tags open, and a text that can't be read changes noth
   );
 });
 
+test("a figure is found in what its author copies from a page's source", async ({ page }) => {
+  const { code, paste } = await openDialog(page);
+  const video = '<iframe src="https://example.org/video?id=1"></iframe>';
+  const lesson = JSON.stringify({ ...LESSON, steps: [{ say: "It&#39;s." }] });
+  for (const [text, expected] of [
+    [lesson, /"say":"It&#39;s\."/],
+    [`Let {a} be.\n\n\`\`\`json\n${JSON.stringify(LESSON)}\n\`\`\`\n\nSo {b}.`, /"say":"First/],
+    ["player.html?level=steps&amp;scenario=failover", /level=steps&amp;scenario=failover"/],
+    [`${video}<iframe src="frame.html?scenario=leader-crash"></iframe>`, /=leader-crash"/],
+    [
+      `See [this](player.html?lang=zh-Hans&paused${LINK}).`,
+      /"player.html\?lang=zh-Hans&amp;paused/,
+    ],
+  ] as const) {
+    await paste(text);
+    expect.soft(await code.inputValue(), text).toMatch(expected);
+  }
+});
+
+test("a frame of a story or a table is refused, as is a built-in lesson", async ({ page }) => {
+  const { dialog, paste } = await openDialog(page);
+  for (const [text, cause] of [
+    ['<iframe src="player.html?story=R1+crashes"></iframe>', words.no_figure],
+    ['<iframe src="player.html?logs=1+1"></iframe>', words.no_figure],
+    ['<iframe src="player.html#story.1.AA"></iframe>', words.no_figure],
+    ['<raft-cluster scenario="lesson-3"></raft-cluster>', words.no_run],
+  ] as const) {
+    await paste(text);
+    const alerts = await dialog.getByRole("alert").allTextContents();
+    expect.soft(alerts, text).toEqual([expect.stringContaining(cause)]);
+  }
+});
+
+test("the code of a lesson with a task gives no answer away", async ({ page }) => {
+  const { dialog, code, paste } = await openDialog(page);
+  const task = { goal: { leaders: 2 }, until_us: 5_000_000 };
+  const steps = [
+    { say: "First.", at_us: 300_000 },
+    { say: "Try.", at_us: 600_000, task },
+    { say: "The answer.", at_us: 900_000 },
+  ];
+  await paste(JSON.stringify({ ...LESSON, steps }));
+  await dialog.getByLabel("Include a picture").check();
+  expect.soft(await code.inputValue()).toContain("<p>Mine</p>");
+  expect.soft(await code.inputValue()).toContain("<title>Mine, at 0.300 s");
+  await paste(await code.inputValue());
+  await expect(dialog.getByLabel(words.own_content)).toHaveCount(0);
+});
+
+test("the dialog warns of a paragraph that differs from the captions", async ({ page }) => {
+  const { dialog, code, paste } = await openDialog(page);
+  await paste(saved("0.9.1/captions-and-picture.html").replace("R2 crashes.", "R2 is gone."));
+  await expect(dialog.getByText(words.other_content)).toBeVisible();
+  await dialog.getByLabel(words.own_content).uncheck();
+  await expect(code).toHaveValue(/<p>.* R2 is gone\. /);
+  await expect(dialog.getByText(words.other_content)).toHaveCount(0);
+});
+
+test("a chapter may hold a frame or a fenced lesson, but a mere link may be in any file", () => {
+  const fenced = `\`\`\`json\n${JSON.stringify(LESSON, null, 2)}\n\`\`\``;
+  const holds = (text: string) => holdsEmbedding(`# Elections\n\n${text}\n`, undefined);
+  expect([`<iframe src="frame.html${LINK}">`, fenced, LINK].map(holds)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+});
+
 test("a chapter opens as a file, whether it is chosen or dropped", async ({ page }) => {
   const cluster = await openPage(page);
   const chapter = (name: string) => `# Elections\n\nText.\n\n${saved(name)}`;
@@ -182,4 +255,6 @@ test("a Chinese figure names its language, and loads or names its translation", 
   await page.locator("raft-embed-dialog > button").click();
   await expect(page.locator("raft-snippet textarea")).toHaveValue(/zh-Hans\.js.* lang="zh-Hans"/s);
   await expect(page.locator("raft-snippet a[download]").last()).toContainText(file);
+  await page.locator("raft-snippet select").selectOption("jupyter");
+  await expect(page.locator("raft-snippet [role=alert]")).toContainText("JupyterLab");
 });

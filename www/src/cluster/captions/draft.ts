@@ -55,6 +55,13 @@ export class Draft {
     this.#suggested = suggestedCaptions(run, givenUs).map((caption) =>
       caption.key === END ? { ...caption, key: end } : caption,
     );
+    // After a further action, a caption for the end stays where its author last saw it.
+    const endUs = this.#suggested.find(({ key }) => key === end)?.at_us ?? 0;
+    this.#entries = this.#entries.map((entry) =>
+      entry.key === end && !entry.given && this.#isInPlace(entry)
+        ? { ...entry, at_us: endUs }
+        : entry,
+    );
   }
 
   /** True if the run has exactly the actions for which the given captions were written. */
@@ -80,14 +87,16 @@ export class Draft {
     const rows = [...given, ...suggested, ...others].map((row) => this.#rowOf(row));
     const { nowUs } = this.seen;
     const key = `moment ${nowUs}`;
-    const isCaptioned = rows.some(
-      (row) => row.key === key || (row.at_us === nowUs && !row.isRemoved && !("from_us" in row)),
-    );
+    // The end moves on with the run, so it stands for no moment, and follows a caption for the same time.
+    const isOpenEnd = (row: Row) =>
+      row.key.startsWith(END) && !row.given && row.suggestion !== undefined;
+    const isForNow = (row: Row) => row.at_us === nowUs && !row.isRemoved && !("from_us" in row);
+    const isCaptioned = rows.some((row) => row.key === key || (isForNow(row) && !isOpenEnd(row)));
     const shown: Row[] = isCaptioned ? [] : [{ key, at_us: nowUs, text: "", isRemoved: false }];
     // The sort is stable, and the given captions keep their order even if one of them ends earlier.
     return [...rows, ...shown]
       .map((row) => (row.given ? row : this.#beforeLaterAction(row)))
-      .sort((a, b) => a.at_us - b.at_us)
+      .sort((a, b) => a.at_us - b.at_us || Number(isOpenEnd(a)) - Number(isOpenEnd(b)))
       .map((row) => (row.given ? this.#beforeLaterAction(row) : row));
   }
 

@@ -3,13 +3,13 @@ import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import { linkOf, type Recording, type Step } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
-import type { Attributes, Embedding } from "../../base/text/snippets.js";
+import type { Attributes, Embedding, WrittenLesson } from "../../base/text/snippets.js";
 import { enterCore, isLink, openLink } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/core/controller.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { fallbackPicture, layoutOf } from "../stage/picture.js";
 import { type Draft, firstDifferenceUs } from "./draft.js";
-import { recordingOf } from "./given.js";
+import { lessonIn, recordingOf } from "./given.js";
 import { stepsOf } from "./moments.js";
 import type { Original } from "./work.js";
 
@@ -22,9 +22,17 @@ export function aboutRun(run: RunningWorld): string {
   return runSummary(interventions, timing.tick_us) ?? translated(title);
 }
 
-/** On paper and without scripts, the captions stand for the lesson. */
-export function paragraphOf(steps: readonly Step[]): string {
+/** On paper and without scripts, the captions stand for the lesson, unless they could answer its tasks. */
+export function paragraphOf(lesson: WrittenLesson): string {
+  return hasTask(lesson) ? lesson.title : joinedCaptions(lesson);
+}
+
+export function joinedCaptions({ steps }: WrittenLesson): string {
   return steps.map(({ say }) => say).join(" ");
+}
+
+function hasTask({ steps }: WrittenLesson): boolean {
+  return steps.some(({ task }) => task);
 }
 
 /** The embeddings of a run, as it was at one moment. */
@@ -41,7 +49,9 @@ export class Embeddings {
     this.#recording = run.enter((world) => world.recording());
     this.#fragment = controller.sharing.address()?.fragment ?? "";
     this.#about = aboutRun(run);
-    this.#picture = fallbackPicture(run, controller.state);
+    const lesson = original && lessonIn(original.source);
+    const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
+    this.#picture = fallbackPicture(run, controller.state, exerciseTitle);
     this.#layout = layoutOf(controller.state);
   }
 
@@ -69,11 +79,12 @@ export class Embeddings {
     const { recording, rules, ...others } = given ?? {};
     const scenario = given ? recordingOf(given).scenario : this.#recording.scenario;
     const fields = draft.isAsGiven && given ? given : others;
+    const lesson = { ...fields, title: draft.title ?? words.usual_title, steps };
     return {
       ...this.#common(true),
       link: this.#startLink({ ...this.#recording, scenario }),
-      about: paragraphOf(steps),
-      lesson: { ...fields, title: draft.title ?? words.usual_title, steps },
+      about: paragraphOf(lesson),
+      lesson,
     };
   }
 

@@ -123,9 +123,21 @@ export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "
     const skip = from_us > previousUs ? { from_us } : {};
     previousUs = at_us;
     writtenUs = at_us;
-    const show: Step["show"] = ["logs", "terms", "timers"];
-    return { say, ...skip, at_us, show, ...(layout !== "ring" && { layout }) };
+    const isPasted = (other: Caption) => other.given;
+    const neighbour = captions.slice(0, index).findLast(isPasted) ?? captions.find(isPasted);
+    const usual: Step = { show: ["logs", "terms", "timers"], ...(layout !== "ring" && { layout }) };
+    return { say, ...skip, at_us, ...lookOf(neighbour?.given?.step ?? usual) };
   });
+}
+
+/** Returns the fields that a new step shares with the pasted steps around it. */
+function lookOf({ show, layout, regions, may }: Step): Step {
+  return {
+    ...(show && { show }),
+    ...(layout && { layout }),
+    ...(regions && { regions }),
+    ...(may && { may }),
+  };
 }
 
 function marksUntil(world: Simulation, untilUs: number) {

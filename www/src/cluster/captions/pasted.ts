@@ -23,14 +23,24 @@ const END_TAG = /<\/raft-cluster\s*>/i;
 /** The dialog writes its picture on one line. */
 const PICTURE =
   /^<(?:svg xmlns="[^"]*"[^>]* role="img".*<\/svg>|img src="data:image\/svg\+xml,[^>]*>)/;
+const FENCE = /^ *(?:```|~~~).*$/m;
+const FRAME_PAGE = /(player|frame|embed)\.html$/;
+const ADDRESS = /[?&](scenario|level|controls|parts)=|(player|frame|embed)\.html[?#]/;
+/** The markup and the punctuation around an address, as in `src="…">` or `[text](…).` */
+const AROUND_ADDRESS = /^[^?#]*["'(<]|["')>.,]{1,4}$/g;
 const LINK = /\brun\.\d+\.[\w.-]*\w/;
 
 /** Throws an error that names the cause if the text holds no figure. */
 export function figureIn(text: string): Pasted {
   // A caption may quote markup, so JSON is recognised first.
   const found = /^\s*\{\s*"/.test(text)
-    ? { source: text.trim() }
-    : (tagIn(text) ?? scriptIn(text) ?? frameIn(text) ?? jsonIn(text) ?? linkIn(text));
+    ? { source: outOfAttribute(text.trim()) }
+    : (tagIn(text) ??
+      scriptIn(text) ??
+      frameIn(text) ??
+      lessonAmong(text) ??
+      addressIn(text) ??
+      linkIn(text));
   if (!found) {
     throw new Error(words.no_figure);
   }
@@ -39,7 +49,7 @@ export function figureIn(text: string): Pasted {
 
 /** Returns the text of markup that is one plain paragraph. */
 export function paragraphIn(markup: string): string | undefined {
-  return /^<p>[^<]*<\/p>$/.test(markup) ? (parsed(markup, "p")?.textContent ?? "") : undefined;
+  return /^<p>[^<]*<\/p>$/.test(markup) ? (parsed(markup, "p")[0]?.textContent ?? "") : undefined;
 }
 
 function tagIn(text: string): Pasted | undefined {
@@ -57,7 +67,7 @@ function tagIn(text: string): Pasted | undefined {
   const [markup = "", after] = (isIndented ? tags[0].replace(/^ {3}/gm, "") : tags[0]).split(
     END_TAG,
   );
-  const element = parsed(markup, "raft-cluster");
+  const [element] = parsed(markup, "raft-cluster");
   if (element?.getAttributeNames().some((name) => /["']/.test(name))) {
     throw new Error(words.cut_off);
   }
@@ -104,33 +114,44 @@ function scriptIn(text: string): Pasted | undefined {
       JSON.parse(value),
     ]),
   );
-  const lesson = "scenario" in given ? undefined : jsonIn(text);
-  return { ...withSource(given), ...lesson, systems: ["npm"] };
+  const source = "scenario" in given ? undefined : jsonIn(text);
+  return { ...withSource(given), ...(source && { source }), systems: ["npm"] };
 }
 
+/** Returns the first frame that shows a cluster. */
 function frameIn(text: string): Pasted | undefined {
-  const element = /<iframe\s/i.test(text) && parsed(text, "iframe[src*='?'], iframe[src*='#']");
-  if (element) {
+  const elements = /<iframe\s/i.test(text)
+    ? parsed(text, "iframe[src*='?'], iframe[src*='#']")
+    : [];
+  const inPage = elements.map((element) => {
     const { src = "", ...attributes } = attributesOf(element);
     return atAddress(src, "sandbox" in attributes ? "sandbox" : "iframe", attributes);
-  }
-  const inNotebook = /\bIFrame\(\s*(["'])(.*?)\1/.exec(text)?.[2];
-  if (inNotebook) {
-    return atAddress(inNotebook, "jupyter");
-  }
-  const address = text
-    .split(/\s+/)
-    .find((word) => /[?&](scenario|level|controls|parts)=/.test(word));
-  return address ? atAddress(address, "iframe") : undefined;
+  });
+  const inNotebook = [...text.matchAll(/\bIFrame\(\s*(["'])(.*?)\1/g)].map(([, , address = ""]) =>
+    atAddress(address, "jupyter"),
+  );
+  return [...inPage, ...inNotebook].find(Boolean);
 }
 
-function atAddress(address: string, system: System, attributes?: Attributes): Pasted {
+function addressIn(text: string): Pasted | undefined {
+  // An address that was copied from a page's source has escaped ampersands.
+  return unwrapped(text)
+    .replace(/&(amp|#38);/g, "&")
+    .split(/\s+/)
+    .filter((word) => ADDRESS.test(word))
+    .map((word) => atAddress(word.replace(AROUND_ADDRESS, ""), "iframe"))
+    .find(Boolean);
+}
+
+/** Returns `undefined` unless the address shows a cluster. Our frames can also show a story or a table. */
+function atAddress(address: string, system: System, attributes?: Attributes): Pasted | undefined {
   const [, page = "", query, fragment = ""] = /^([^?#]*)([^#]*)(.*)/s.exec(address) ?? [];
   const link = /^#(run|exercise|learn)\./i.test(fragment) ? { link: fragment } : {};
   const given = { ...Object.fromEntries(new URLSearchParams(query)), ...link };
-  const isOurs = /(player|frame|embed)\.html$/.test(page);
-  if (!isOurs && !("scenario" in given || "link" in given)) {
-    throw new Error(words.no_figure);
+  const isOurs = FRAME_PAGE.test(page);
+  const isOtherFigure = "story" in given || "logs" in given || /^#story\./i.test(fragment);
+  if (isOtherFigure || !(isOurs || "scenario" in given || "link" in given)) {
+    return undefined;
   }
   // The site's own address names a run too, but is no frame.
   return isOurs || attributes
@@ -138,15 +159,30 @@ function atAddress(address: string, system: System, attributes?: Attributes): Pa
     : withSource(given);
 }
 
-function jsonIn(text: string): Pasted | undefined {
+/** The prose around a fenced lesson may have braces too. */
+function lessonAmong(text: string): Pasted | undefined {
+  const source = text.split(FENCE).map(jsonIn).find(Boolean);
+  return source ? { source: outOfAttribute(source) } : undefined;
+}
+
+function jsonIn(text: string): string | undefined {
   const source = text.slice(text.indexOf("{"), text.lastIndexOf("}") + 1);
-  return /"steps"\s*:/.test(source) ? { source } : undefined;
+  return /"steps"\s*:/.test(source) ? source : undefined;
+}
+
+/** Decodes the numeric references that the dialog writes into a tag, out of which the JSON may have been copied. */
+function outOfAttribute(json: string): string {
+  return json.replace(/&#(\d{2,4});/g, (_, code) => String.fromCharCode(Number(code)));
 }
 
 function linkIn(text: string): Pasted | undefined {
-  // A mail program may have wrapped a link that stands alone.
-  const link = LINK.exec(text.trim().includes(" ") ? text : text.replace(/\s/g, ""))?.[0];
+  const link = LINK.exec(unwrapped(text))?.[0];
   return link ? { source: `#${link}` } : undefined;
+}
+
+/** A mail program may have wrapped an address that stands alone. */
+function unwrapped(text: string): string {
+  return text.trim().includes(" ") ? text : text.replace(/\s/g, "");
 }
 
 /** As in the element, the later of `scenario` and `link` wins. */
@@ -165,6 +201,6 @@ function attributesOf(element: Element): Attributes {
 }
 
 /** A parser's document has no window, so it runs no script and fetches nothing. */
-function parsed(markup: string, selector: string): Element | null {
-  return new DOMParser().parseFromString(markup, "text/html").querySelector(selector);
+function parsed(markup: string, selector: string): Element[] {
+  return [...new DOMParser().parseFromString(markup, "text/html").querySelectorAll(selector)];
 }

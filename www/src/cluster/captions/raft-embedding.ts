@@ -141,7 +141,10 @@ class RaftEmbedding extends Part {
     const own = html`<label class="own">
       <input type="checkbox" .checked=${live(original?.keepsContent)} @change=${toggle} /> ${words.own_content}
     </label>`;
+    // A caption that was edited by hand can't be distinguished from an edited paragraph.
+    const mayBeStale = original?.keepsContent && embedding?.lesson;
     return html`${original?.content === undefined ? nothing : own}
+      ${mayBeStale ? html`<p class="own muted">${words.other_content}</p>` : nothing}
       ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding}></raft-snippet>`}`;
   }
 

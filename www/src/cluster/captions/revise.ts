@@ -8,14 +8,20 @@ import type { WrittenLesson } from "../../base/text/snippets.js";
 import { isLink, openLink } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/core/controller.js";
 import { LAYOUTS } from "../../model/core/state.js";
-import { inCopy } from "../../model/core/world/copies.js";
+import { CONSEQUENCES_US } from "../../model/core/world/consequences.js";
+import { EVENTS_AT_ONCE, inCopy } from "../../model/core/world/copies.js";
 import { endOfPlotUs } from "../../model/core/world/end-of-plot.js";
 import { RunningWorld } from "../../model/core/world/running-world.js";
 import { choicesIn } from "../ui/embed-choices.js";
-import { aboutRun, paragraphOf } from "./embeddings.js";
+import { aboutRun, joinedCaptions, paragraphOf } from "./embeddings.js";
 import { lessonIn, recordingOf } from "./given.js";
+import type { GivenStep } from "./moments.js";
 import { figureIn, type Pasted, paragraphIn } from "./pasted.js";
 import { type Project, Work } from "./work.js";
+
+/** A figure is replayed several times while its author waits. A quiet cluster has this many events in six minutes. */
+const EVENTS_MAX = 300_000;
+const BUILT_IN = /^(#?(exercise|learn)\.|lesson-\d|exam-(before|after))/i;
 
 export interface Outcome {
   readonly isOpen: boolean;
@@ -51,7 +57,7 @@ export function reopen(controller: Controller, project: Project): void {
 
 function open(controller: Controller, pasted: Pasted): void {
   const { attributes, content, hasPicture = false, systems } = pasted;
-  if (/^#?(exercise|learn)\./i.test(pasted.source)) {
+  if (BUILT_IN.test(pasted.source)) {
     throw new Error(words.no_run);
   }
   const name = /^[\w-]+$/.exec(pasted.source)?.[0];
@@ -62,7 +68,12 @@ function open(controller: Controller, pasted: Pasted): void {
   const source = lesson ? runIn(lesson) : pasted.source;
   const seed = attributes?.seed ? Number(attributes.seed) : undefined;
   // A failure here reaches only the dialog, and fires no event.
-  RunningWorld.open(controller.platform, source, seed).free("");
+  const trial = RunningWorld.open(controller.platform, source, seed);
+  try {
+    checkLimits(trial, lesson);
+  } finally {
+    trial.free("");
+  }
 
   const work = Work.of(controller);
   controller.open(source, seed);
@@ -86,7 +97,7 @@ function open(controller: Controller, pasted: Pasted): void {
 
   // At the end, the renewed picture has full logs, and a further action displaces no caption.
   const endUs = lesson
-    ? work.draftFor(run).given?.steps.at(-1)?.endUs
+    ? lastShownUs(work.draftFor(run).given?.steps ?? [])
     : inCopy(
         run.enter((world) => world.recording()),
         run.seed,
@@ -104,6 +115,33 @@ function open(controller: Controller, pasted: Pasted): void {
   }
 }
 
+/** Throws unless the run fits into a link, and the seeks to its moment, actions and steps all finish at once. */
+function checkLimits(trial: RunningWorld, lesson: WrittenLesson | undefined): void {
+  const { left_out } = trial.enter((world) => world.link({}));
+  if (left_out === "interventions" || left_out === "everything") {
+    throw new Error(words.too_large);
+  }
+  const recording = trial.enter((world) => world.recording());
+  const timed = [...(recording.interventions ?? []), ...(lesson?.steps ?? [])];
+  const untilUs = Math.max(0, ...timed.map(({ at_us = 0 }) => at_us)) + CONSEQUENCES_US;
+  const { now, left } = trial.seekOn();
+  const eventsNeeded = inCopy(recording, trial.seed, (world) => {
+    while (world.events <= EVENTS_MAX && world.proceedUntil(untilUs, EVENTS_AT_ONCE) > 0) {
+      // More events may be due before `untilUs`.
+    }
+    return world.events;
+  });
+  if (Math.max(now.events + left, eventsNeeded) > EVENTS_MAX) {
+    throw new Error(words.too_long);
+  }
+}
+
+/** Returns the end of the last step that a picture may show. From the first task on, it could give an answer away. */
+function lastShownUs(steps: readonly GivenStep[]): number | undefined {
+  const taskAt = steps.findIndex(({ step }) => step.task);
+  return steps[(taskAt < 0 ? steps.length : taskAt) - 1]?.endUs;
+}
+
 /** A link is opened as a link, because it also has the layout and the speed. */
 function runIn(lesson: WrittenLesson): string {
   const { recording, rules = [] } = lesson;
@@ -114,9 +152,12 @@ function runIn(lesson: WrittenLesson): string {
 
 /** True if the content is the paragraph that the dialog writes for this figure. */
 function isOurs(content: string, run: RunningWorld, lesson: WrittenLesson | undefined): boolean {
-  const ours = lesson ? paragraphOf(lesson.steps) : aboutRun(run) || controls.embed_absent;
+  // The author may have added a task by hand, after the dialog had joined the captions.
+  const ours = lesson
+    ? [paragraphOf(lesson), joinedCaptions(lesson)]
+    : [aboutRun(run) || controls.embed_absent];
   const plain = (text: string | undefined) => text?.replace(/\s+/g, " ").trim();
-  return plain(paragraphIn(content)) === plain(ours);
+  return ours.map(plain).includes(plain(paragraphIn(content)));
 }
 
 function pauseAt(controller: Controller, us: number | undefined): void {

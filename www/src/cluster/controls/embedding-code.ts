@@ -11,12 +11,21 @@ export const EMBEDDING = new Lazy(async () => {
   return code;
 });
 
-/** True if a file of this kind holds a tag, a frame's address or a script that shows a cluster. */
+/**
+ * True if a file of this kind holds a tag, a frame's address, a fenced lesson or a script that shows a cluster.
+ * A mere link does not count, because logs, stories and students' codes have links too.
+ */
 export function holdsEmbedding(text: string, kind: InputKind | undefined): boolean {
   const hasTag = /<raft-cluster\s|\("raft-cluster"\)/.test(text);
-  const hasFrame = /\b(player|frame|embed)\.html\?\S*(scenario=|#run\.)/.test(text);
+  const hasFrame = /\b(player|frame|embed)\.html(\?\S*scenario=|(\?\S*)?#run\.)/.test(text);
+  const hasLesson =
+    /^ *(```|~~~).*\s+\{/m.test(text) && /"steps"\s*:/.test(text) && /"recording"\s*:/.test(text);
   // JSON may quote a tag, and has its own messages if it is faulty.
-  return (hasTag || hasFrame) && (kind ?? "run_link") === "run_link" && !/^\s*\{\s*"/.test(text);
+  return (
+    (hasTag || hasFrame || hasLesson) &&
+    (kind ?? "run_link") === "run_link" &&
+    !/^\s*\{\s*"/.test(text)
+  );
 }
 
 /** Opens the figure in a file for revision, unless the user has opened something else during the download. */

@@ -105,6 +105,7 @@ export class RaftSnippet extends Part {
         @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}
       ></textarea>
       ${isTooLong ? html`<p role="alert">${embed.long_address}</p>` : nothing}
+      ${system === "jupyter" && language ? html`<p role="alert">${embed.english_in_jupyter}</p>` : nothing}
       <p class="muted">
         ${advice(system, site, language)} ${system === "hugo" ? words.embed_hugo : nothing}
       </p>`;
