@@ -126,7 +126,12 @@ pub(super) fn kinds_of(path: &str) -> Option<Vec<Input>> {
         return None;
     }
     if has_sentences_only_for_the_page(path) {
-        return Some(vec![Input::Page]);
+        let mut kinds = vec![Input::Page];
+        // A native test copies these labels into the reference.
+        if path.ends_with("/scenario-labels.json") {
+            kinds.push(Input::PageInNativeTests);
+        }
+        return Some(kinds);
     }
     let (_, kinds) = PLACES.iter().find(|(start, _)| path.starts_with(start))?;
     let mut kinds = kinds.to_vec();

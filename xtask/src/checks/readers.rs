@@ -49,6 +49,7 @@ const ONLY_NAMED: &[(&str, &str)] = &[
         "www/tests/course/course.spec.ts",
         "tests/commands_and_files/course",
     ),
+    ("www/tests/element/revising.spec.ts", "tests/promises/saved"),
     ("www/tests/site/drops.spec.ts", "tests/promises/saved"),
 ];
 
