@@ -90,7 +90,7 @@ fn a_single_replica_that_cannot_elect_itself_or_commit_is_not_blamed_for_its_sto
         (
             Elections,
             "ignores:write counts-only-on-reply",
-            &[OwnVoteNotCounted, Store],
+            &[Store, OwnVoteNotCounted],
         ),
     ] {
         let run = judge(&test.settings(), solution(stage, bug));
