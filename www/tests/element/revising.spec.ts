@@ -155,9 +155,10 @@ test("older code and plain tags open, and a text that can't be read changes noth
 test("a figure is found in what its author copies from a page's source", async ({ page }) => {
   const { code, paste } = await openDialog(page);
   const video = '<iframe src="https://example.org/video?id=1"></iframe>';
-  const lesson = JSON.stringify({ ...LESSON, steps: [{ say: "It&#39;s." }] });
+  const lesson = JSON.stringify({ ...LESSON, steps: [{ say: "It&#39;s Q&amp;A." }] });
   for (const [text, expected] of [
-    [lesson, /"say":"It&#39;s\."/],
+    [lesson, /"say":"It&#39;s Q&amp;A\."/],
+    ["Use `player.html?scenario=quorum`.", /src="player.html\?scenario=quorum"/],
     [`Let {a} be.\n\n\`\`\`json\n${JSON.stringify(LESSON)}\n\`\`\`\n\nSo {b}.`, /"say":"First/],
     ["player.html?level=steps&amp;scenario=failover", /level=steps&amp;scenario=failover"/],
     [`${video}<iframe src="frame.html?scenario=leader-crash"></iframe>`, /=leader-crash"/],

@@ -89,4 +89,6 @@ test("an author's captions end where the reader has undone the author's action",
   controller.undo();
   lab.drawFrame();
   expect(counts()).toEqual([2, 0]);
+  lab.apply({ crash: { replica: 2 } });
+  expect(counts()).toEqual([2, 0]);
 });

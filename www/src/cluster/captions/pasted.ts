@@ -27,7 +27,7 @@ const FENCE = /^ *(?:```|~~~).*$/m;
 const FRAME_PAGE = /(player|frame|embed)\.html$/;
 const ADDRESS = /[?&](scenario|level|controls|parts)=|(player|frame|embed)\.html[?#]/;
 /** The markup and the punctuation around an address, as in `src="…">` or `[text](…).` */
-const AROUND_ADDRESS = /^[^?#]*["'(<]|["')>.,]{1,4}$/g;
+const AROUND_ADDRESS = /^[^?#]*["'(<`*]|["')>.,`*]{1,4}$/g;
 const LINK = /\brun\.\d+\.[\w.-]*\w/;
 
 /** Throws an error that names the cause if the text holds no figure. */
@@ -170,9 +170,11 @@ function jsonIn(text: string): string | undefined {
   return /"steps"\s*:/.test(source) ? source : undefined;
 }
 
-/** Decodes the numeric references that the dialog writes into a tag, out of which the JSON may have been copied. */
+/** Decodes the references that the dialog writes into a tag, out of which the JSON may have been copied. */
 function outOfAttribute(json: string): string {
-  return json.replace(/&#(\d{2,4});/g, (_, code) => String.fromCharCode(Number(code)));
+  return json.replace(/&(?:#(\d{2,4})|amp);/g, (_, code) =>
+    code ? String.fromCharCode(Number(code)) : "&",
+  );
 }
 
 function linkIn(text: string): Pasted | undefined {

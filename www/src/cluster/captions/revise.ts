@@ -139,7 +139,7 @@ function checkLimits(trial: RunningWorld, lesson: WrittenLesson | undefined): vo
 /** Returns the end of the last step that a picture may show. From the first task on, it could give an answer away. */
 function lastShownUs(steps: readonly GivenStep[]): number | undefined {
   const taskAt = steps.findIndex(({ step }) => step.task);
-  return steps[(taskAt < 0 ? steps.length : taskAt) - 1]?.endUs;
+  return taskAt === 0 ? 0 : steps[(taskAt < 0 ? steps.length : taskAt) - 1]?.endUs;
 }
 
 /** A link is opened as a link, because it also has the layout and the speed. */

@@ -22,7 +22,6 @@ import {
   omitsNoOps,
   plain,
 } from "../../../base/wasm/load.js";
-import { tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { When } from "../events.js";
 import type { Clock } from "../platform.js";
@@ -282,7 +281,10 @@ export class RunningWorld {
   get openedActionsKept(): number {
     const first = this.openedActions.findIndex(({ after_events, action }, at) => {
       const done = this.#done[at];
-      return done?.after_events !== after_events || tagOf(done.action) !== tagOf(action);
+      return (
+        done?.after_events !== after_events ||
+        JSON.stringify(done.action) !== JSON.stringify(action)
+      );
     });
     return first < 0 ? this.openedActions.length : first;
   }
