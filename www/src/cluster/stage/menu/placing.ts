@@ -32,7 +32,7 @@ export const EDGE = 4;
 /** The least distance from a box to a replica, which leaves its timer visible. */
 const GAP = 8;
 /** The outer part of a disc, which holds no text. */
-const RIM = 16;
+const RIM = 20;
 /** The distance between the positions that are tried. */
 const STEP = 4;
 /** The difference between the heights that are tried for a menu that can scroll. */
