@@ -145,7 +145,7 @@ export class Draft {
   #isInPlace(entry: Entry): boolean {
     const hasSubject = this.#suggestionFor(entry) !== undefined;
     const isOldEnd = entry.isBorrowed && entry.key.startsWith(END) && !hasSubject;
-    // Of several actions at one moment, a caption needs only its own.
+    // If several actions share a moment, a caption needs only its own.
     const hasPast = entry.past.every(
       (action, index) =>
         isSame(action, this.#actions[index]) || (hasSubject && action.at_us === entry.at_us),

@@ -57,7 +57,7 @@ export interface NarratorRoom {
   fits?(text: string): boolean;
   /** True if no other part shows the scenario's title. */
   readonly needsTitle?: boolean;
-  /** True if the headline takes the place of the line whenever there is nothing to tell. */
+  /** True if the headline takes the place of the line whenever there is nothing to narrate. */
   readonly yieldsToHeadline?: boolean;
   /** True for a figure, which ends after its last caption and action. */
   readonly ends?: boolean;

@@ -1,4 +1,4 @@
-/** Walks back through the sentences that were told, and forward again, as through slides. */
+/** Walks back through the sentences that were narrated, and forward again, as through slides. */
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { When } from "../events.js";
 import type { Uses } from "../modules.js";
@@ -9,7 +9,7 @@ import type { NarratorFlow } from "./flow.js";
 import type { Topics } from "./notes.js";
 import { isAfter, type Slide, slideBefore } from "./told.js";
 
-/** A moment, and the sentence that belongs to it, unless nothing was told there. */
+/** A moment, and the sentence that belongs to it, unless nothing was narrated there. */
 interface Place {
   readonly moment: When;
   readonly slide?: Slide | undefined;
@@ -51,7 +51,7 @@ export class Review {
     return hasSentence && run === this.#run && this.#isAt(this.#place.moment);
   }
 
-  /** Goes to the previous sentence. Where nothing was told, goes to the last change. */
+  /** Goes to the previous sentence. Where nothing was narrated, goes to the last change. */
   back(): void {
     const { store, status } = this.#uses;
     const run = this.#run;

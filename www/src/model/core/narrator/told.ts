@@ -1,4 +1,4 @@
-/** The list of the sentences that were told, for “Narration” and for “Step back”. */
+/** The list of the sentences that were narrated, for “Narration” and for “Step back”. */
 import type { When } from "../events.js";
 import type { Fact, MessageInFlight } from "./facts.js";
 import { isRecount } from "./sentence-queue.js";
@@ -13,11 +13,11 @@ export interface Slide {
   followedMessages: readonly MessageInFlight[];
   /** The event at which the sentence began. */
   readonly fromEvents: number;
-  /** The event up to which its narrator has had nothing else to tell. */
+  /** The event up to which its narrator has had nothing else to narrate. */
   untilEvents: number;
 }
 
-/** A fact that was told, and its moment. A further vote has no slide, nor has a fact that an action cut off. */
+/** A fact that was narrated, and its moment. A further vote has no slide, nor has a fact that an action cut off. */
 export interface Told {
   readonly fact: Fact;
   readonly events: number;
