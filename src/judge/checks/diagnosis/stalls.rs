@@ -68,7 +68,10 @@ pub(super) fn of_single_replica(timeline: &Timeline, failure: &Failure) -> Optio
     let has_role = |role| timeline.all().any(|moment| moment.role == role);
     let (node, term) = (timeline.name(0), timeline.last(0).term);
     if has_role(Role::Leader) {
-        let mut diagnosis = stalled(timeline, failure).filter(|_| has_log)?;
+        if !has_log {
+            return None;
+        }
+        let mut diagnosis = stalled(timeline, failure)?;
         // A harness may report an empty log for a replica that has none yet.
         if timeline.last(0).end.index == 0 {
             diagnosis.causes.push(Cause::Store);
