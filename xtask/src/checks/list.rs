@@ -365,10 +365,19 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || promises::check().map(|()| Vec::new()),
         ..USUAL
     },
-    // The manual names files of every kind, and lies in the folder that `site` empties.
+    Check {
+        name: "book",
+        about: "the manual builds, with the npm package's command",
+        inputs: &[Libraries, Page, Manual],
+        needs: &[&NODE],
+        built_by: &["shipped"],
+        commands: || Ok(vec![docs::mdbook_of_site()?]),
+        ..USUAL
+    },
+    // The manual names files of every kind.
     Check {
         name: "docs",
-        about: "the manual: its links, the files that it names, mdBook",
+        about: "the manual's links, and the files that it names",
         inputs: &[
             Libraries,
             CommandLine,
@@ -385,8 +394,7 @@ pub(super) const CHECKS: &[Check] = &[
             PageTestSupport,
             EmbedTests,
         ],
-        after: &["site"],
-        commands: || Ok(vec![docs::commands()?]),
+        commands: || docs::check().map(|()| Vec::new()),
         ..USUAL
     },
     // Two runs of Playwright would share its folder of results.
