@@ -48,6 +48,8 @@ export async function putLight(folder, isSplit = true) {
       emptyOutDir: false,
       copyPublicDir: false,
       modulePreload: { polyfill: false },
+      // The check `size` enforces `limits.json` instead.
+      chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
       rolldownOptions: {
         checks: BUNDLER_CHECKS,
         preserveEntrySignatures: "allow-extension",
