@@ -32,7 +32,8 @@ export function checkStore(site, run) {
   run(site, execPath, "--allow-natives-syntax", "--no-concurrent-recompilation", "deoptimise.test.mjs");
   cpSync(inCheckout("www/src/features/grading/ready/two-links.json"), join(site, "exercise.json"));
   run(site, execPath, "proxy.test.mjs");
-  writeFileSync(join(site, "timeouts.mjs"), `export ${blockWith("library.md", "const timeouts")}`);
+  const [timeouts] = /^const timeouts.*/m.exec(blockWith("library.md", "const timeouts")) ?? [];
+  writeFileSync(join(site, "timeouts.mjs"), `export ${timeouts}`);
   run(site, execPath, "cluster.test.mjs");
 
   const program = blockWith("library.md", "function ask");
@@ -44,6 +45,9 @@ export function checkStore(site, run) {
   writeFileSync(join(site, "elect.mjs"), blockWith("../../README.md", "new Node"));
   const printed = execFileSync(execPath, ["elect.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
   assert.match(printed, /^Node [012] is the leader/);
+  writeFileSync(join(site, "simulate.mjs"), blockWith("simulation.md", "new Simulation"));
+  const simulated = execFileSync(execPath, ["simulate.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
+  assert.equal(simulated, blockWith("simulation.md", "answer: written"));
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
   checkTypes(site, run);

@@ -176,7 +176,6 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
   const ask = async (tab: Page, request: string) => {
     await tab.waitForFunction("window.ask");
-    expect(await tab.evaluate("printed")).toEqual(["ok", true, "2"]);
     return tab.evaluate(`ask(${request})`);
   };
   const write = (tab: Page, key: string) =>
@@ -188,6 +187,7 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   const first = await context.newPage();
   await first.goto("guide");
   await write(first, "a");
+  await expect(first.locator("body")).toHaveText("Visit 1");
   await second.goto("guide");
   const locks = () => second.evaluate(() => navigator.locks.query());
   await expect.poll(locks).toMatchObject({ pending: [{ name: "demo" }] });
@@ -196,6 +196,7 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   await write(second, "c");
   await second.reload();
   await write(second, "d");
+  await expect(second.locator("body")).toHaveText("Visit 3");
   for (const key of "abcd") {
     expect(await ask(second, `{ type: "get", key: "${key}" }`)).toMatchObject({ value: key });
   }
