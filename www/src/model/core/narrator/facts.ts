@@ -1,4 +1,9 @@
-/** The facts that the narrator can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
+/**
+ * The facts that the narrator can report. Each is true at the moment at which it is found.
+ *
+ * A new fact needs its type here, its text in `src/text/en/tour.json`, a row in `kinds.ts`, a sentence in
+ * `sentences.ts`, and a check in `www/tests/laboratory/reader.ts`.
+ */
 
 import type {
   Action,
