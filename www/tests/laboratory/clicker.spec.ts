@@ -303,7 +303,8 @@ function randomRun(seed: number) {
 test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, ({ lab }) => {
   const { controller } = lab;
   controller.pace.speed = 1 / 2;
-  for (const seed of seeds(EVERY_CASE ? 40 : 8, 1)) {
+  // With the last seed, the same sentence occurs twice in a row.
+  for (const seed of [...seeds(EVERY_CASE ? 40 : 8, 1), 286_275_285]) {
     const below = generator(seed + 1);
     const forward = () => {
       press(lab);
@@ -311,11 +312,10 @@ test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, (
     };
     lab.open(randomRun(seed));
     const straight = [];
-    for (
-      let slide = forward();
-      controller.state.line?.fact && straight.length < 25;
-      slide = forward()
-    ) {
+    // A press that finds nothing new may leave a waiting request's sentence on screen.
+    const hasSentence = () =>
+      controller.state.line?.fact && controller.state.statusLine?.kind !== "nothing_follows";
+    for (let slide = forward(); hasSentence() && straight.length < 25; slide = forward()) {
       straight.push(slide);
     }
     expect(straight.length, `seed ${seed}`).toBeGreaterThan(4);
@@ -392,8 +392,12 @@ test("stepping gets the same sentences as playing, by hand and from the link", {
     }
   };
   controller.pace.speed = 1 / 2;
-  // With the last seed, a redirect waits for the disk of a deposed leader.
-  for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), 730_220]) {
+  const pinned = [
+    730_220, // A redirect waits for the disk of a deposed leader.
+    286_275_282, // A replica without a leader keeps a retry, while the first attempt's entry waits.
+    286_275_283, // An action occurs at the moment of a note.
+  ];
+  for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), ...pinned]) {
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     trail = `seed ${seed}:`;

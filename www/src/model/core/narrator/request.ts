@@ -108,7 +108,9 @@ export class RequestReporter implements Reporter {
       replica?.status === "running" &&
       replica.leader === undefined &&
       !this.#isRepetitive(attempts, view);
-    const isUnknown = asked === undefined || (!hop && (isKept || awaitsDisk(view, asked)));
+    // An earlier attempt's entry may still wait in the log of a leader without a majority.
+    const isStill = !hop || isWait(hop);
+    const isUnknown = asked === undefined || (isStill && (isKept || awaitsDisk(view, asked)));
     return (isUnknown ? undefined : this.#deadlineUs) ?? view.now_us + USUAL_LATENCY_US / 2;
   }
 

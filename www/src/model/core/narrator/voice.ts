@@ -57,9 +57,10 @@ export class Voice {
     store.set({ spoken: spoken === store.state.spoken ? `${spoken}\u00a0` : spoken });
   }
 
-  /** Forgets the events of a moment that the run has left. */
+  /** Forgets the events and the sentence of a moment that the run has left. */
   clear(): void {
     this.#unsaid = [];
+    this.#line = undefined;
     this.#uses.store.set({ spoken: undefined });
   }
 }
