@@ -162,7 +162,10 @@ function atAddress(address: string, system: System, attributes?: Attributes): Pa
 /** The prose around a fenced lesson may have braces too. */
 function lessonAmong(text: string): Pasted | undefined {
   const source = text.split(FENCE).map(jsonIn).find(Boolean);
-  return source ? { source: outOfAttribute(source) } : undefined;
+  if (!source) {
+    return undefined;
+  }
+  return { source: FENCE.test(text) ? source : outOfAttribute(source) };
 }
 
 function jsonIn(text: string): string | undefined {
