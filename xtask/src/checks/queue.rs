@@ -107,12 +107,12 @@ mod tests {
     }
 
     #[test]
-    fn the_manual_waits_for_the_site_only_if_the_site_is_built() {
-        assert_eq!(start_all(&mut Queue::new(&chosen(&["docs"]))), ["docs"]);
-        let mut queue = Queue::new(&chosen(&["docs", "site"]));
+    fn a_check_waits_for_an_earlier_one_only_if_that_is_chosen() {
+        assert_eq!(start_all(&mut Queue::new(&chosen(&["site"]))), ["site"]);
+        let mut queue = Queue::new(&chosen(&["site", "golden"]));
+        assert_eq!(start_all(&mut queue), ["golden"]);
+        queue.finish("golden", Status::Failed);
         assert_eq!(start_all(&mut queue), ["site"]);
-        queue.finish("site", Status::Failed);
-        assert_eq!(start_all(&mut queue), ["docs"]);
     }
 
     #[test]
