@@ -28,7 +28,7 @@ pub enum Story {
 pub struct StoryStep {
     /// The text of the step.
     pub say: String,
-    /// The step does not appear before this time, in microseconds of virtual time; at most 2^53 − 1, and not
+    /// The step does not appear before this time, in simulated microseconds; at most 2^53 − 1, and not
     /// less than the time of an earlier step.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at_us: Option<u64>,

@@ -328,7 +328,7 @@ impl ClientSettings {
 pub struct Workload {
     /// The number of clients that send requests, not counting client 1, the user of the page; 0 to 1,000.
     pub clients: u16,
-    /// The total number of operations per second of virtual time, for all clients together; 0 to 1,000,000.
+    /// The total number of operations per simulated second, for all clients together; 0 to 1,000,000.
     /// If it is more than 0, there must be at least one client.
     pub operations_per_second: u32,
     /// The share of operations that are reads. The others are puts.
