@@ -64,8 +64,8 @@ try {
 
 /** Opens the cluster just after a crash, while the new leader's first entries are in flight. */
 async function showCluster(page) {
-  await page.goto(`${url}?scenario=leader-crash`);
-  await goTo(page, 1_183_000);
+  await page.goto(`${url}?scenario=failover`);
+  await goTo(page, 814_000);
   return page;
 }
 
