@@ -159,6 +159,7 @@ test("a figure is found in what its author copies from a page's source", async (
   for (const [text, expected] of [
     [lesson, /"say":"It&#39;s Q&#38;A\."/],
     [`\`\`\`json\n${lesson}\n\`\`\``, /Q&#38;amp;A\."/],
+    [`Take ${lesson}\n\`\`\`\nmake\n\`\`\``, /Q&#38;A\."/],
     [`Let {a} be.\n\n\`\`\`json\n${JSON.stringify(LESSON)}\n\`\`\`\n\nSo {b}.`, /"say":"First/],
     ["Use `player.html?scenario=quorum`.", /src="player.html\?scenario=quorum"/],
     ["player.html?level=steps&amp;scenario=failover", /level=steps&amp;scenario=failover"/],

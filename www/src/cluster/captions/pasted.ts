@@ -161,11 +161,11 @@ function atAddress(address: string, system: System, attributes?: Attributes): Pa
 
 /** The prose around a fenced lesson may have braces too. */
 function lessonAmong(text: string): Pasted | undefined {
-  const source = text.split(FENCE).map(jsonIn).find(Boolean);
-  if (!source) {
-    return undefined;
-  }
-  return { source: FENCE.test(text) ? source : outOfAttribute(source) };
+  const sources = text.split(FENCE).map(jsonIn);
+  const at = sources.findIndex(Boolean);
+  const source = sources[at];
+  const isFenced = at % 2 === 1;
+  return source ? { source: isFenced ? source : outOfAttribute(source) } : undefined;
 }
 
 function jsonIn(text: string): string | undefined {
