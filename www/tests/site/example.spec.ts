@@ -186,7 +186,7 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
 
   const first = await context.newPage();
   await first.goto("guide");
-  await write(first, "a");
+  expect(await write(first, "a")).toMatchObject({ status: "ok" });
   await expect(first.locator("body")).toHaveText("Visit 1");
   await second.goto("guide");
   const locks = () => second.evaluate(() => navigator.locks.query());
@@ -200,6 +200,9 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   for (const key of "abcd") {
     expect(await ask(second, `{ type: "get", key: "${key}" }`)).toMatchObject({ value: key });
   }
+  const swap = `{ type: "cas", key: "a", expected: "a", value: "2", client: 1, sequence: nextSequence() }`;
+  expect(await ask(second, swap)).toMatchObject({ swapped: true });
+  expect(await ask(second, `{ type: "get", key: "a" }`)).toMatchObject({ value: "2" });
   expect(await second.evaluate("disks.flat().map((record) => record.length)")).not.toContain(0);
 });
 
