@@ -6,6 +6,7 @@ import {
   call,
   expect,
   leaderOf,
+  openAsVisitor,
   openElected,
   openPage,
   ready,
@@ -111,6 +112,59 @@ test("a reload comes back to the moment of a run that was only watched", async (
   await ready(cluster);
   await expect.poll(() => stateOf(cluster)).toEqual(before);
   await expect.poll(() => call(cluster, (element) => element.playing)).toBe(false);
+});
+
+test("a reload keeps an action that the address did not hold yet, and the welcome", async ({
+  page,
+}) => {
+  // This listener runs before the page's own, so no timer can write the address first.
+  await page.addInitScript(() => {
+    addEventListener("beforeunload", () => {
+      const { controller } = document.querySelector("raft-cluster") ?? {};
+      controller?.attempt({ set_clock: { replica: 1, rate_ppm: 900_000 } });
+    });
+  });
+  const cluster = await openAsVisitor(page, "");
+  await call(cluster, (element) => element.pause());
+  await settled(page);
+  await page.reload();
+  await ready(cluster);
+  expect(await call(cluster, (it) => it.simulation?.recording().interventions?.length)).toBe(1);
+  await expect(page.locator(".welcome")).toBeVisible();
+
+  // Another visit in the same tab is no reload.
+  await page.goto("about:blank");
+  await page.goto("./#learn.lesson-1");
+  await ready(cluster);
+  await expect(page.locator("body")).toHaveAttribute("data-section", "learn");
+});
+
+test("a reload keeps the welcome after a change of language", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "?lang=zh-Hans");
+  await call(cluster, (element) => element.pause());
+  await settled(page);
+  await page.locator("header summary").click();
+  await page.locator(".language select").selectOption("en");
+  await page.reload();
+  await ready(cluster);
+  await expect(page.locator(".welcome")).toBeVisible();
+});
+
+test("a reload keeps a link's start after an action under an open menu", async ({ page }) => {
+  const cluster = await openAsVisitor(page, MADE_BY_ANOTHER_VERSION);
+  await call(cluster, ({ controller }) => {
+    controller.pause();
+    controller.openMenu({ kind: "replica", id: 1 });
+    controller.attempt({ crash: { replica: 2 } });
+  });
+  await settled(page);
+  await page.keyboard.press("Escape");
+  await expect(cluster.locator("raft-action-menu")).toBeHidden();
+  await page.reload();
+  await ready(cluster);
+  expect(await call(cluster, ({ controller }) => controller.state.sharedRun?.link)).toBe(
+    MADE_BY_ANOTHER_VERSION,
+  );
 });
 
 test("a link that another version made opens, and says where it goes differently", async ({

@@ -1,5 +1,5 @@
 /** The welcome gives its room to the picture once the newcomer acts. */
-import { afterTimers, call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js";
+import { call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 
 for (const [width, height, name] of [
@@ -44,8 +44,6 @@ test("the welcome outlasts a setting and an open menu, and then stays away", asy
   await expect(welcome).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(welcome).toBeHidden();
-  // A reload opens the address, which follows an action within 400 ms.
-  await afterTimers(page, 600);
   await page.reload();
   await expect(cluster.getByRole("button", { name: "Restart R2" })).toBeVisible();
   await expect(welcome).toBeHidden();

@@ -15,7 +15,7 @@ export function dismissWelcomeOnAction(cluster: RaftCluster): void {
       stopObserving();
       document.body.classList.add("has-acted");
       // The address may already be written, and a reload must not bring the welcome back.
-      history.replaceState({ isFirstVisit: false }, "");
+      history.replaceState({ ...history.state, isFirstVisit: false }, "");
     }
   };
   const stopObserving = controller.observe({ stateChanged: follow });

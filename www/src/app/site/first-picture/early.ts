@@ -8,6 +8,7 @@ import words from "../../../../../src/text/en/browsers.json" with { type: "json"
 import { isTooOld } from "../../../cluster/ui/browser.js";
 import { isFirstVisit, markSection, opensFirstStep, sectionOf } from "../../route.js";
 import { storedChoice } from "../choices.js";
+import { keepAddressAcrossReload } from "./reload.js";
 import { startLanguage } from "./site-language.js";
 
 const { classList } = document.body;
@@ -38,6 +39,7 @@ function showSingleFile(): void {
   document.body.replaceChildren(reason);
 }
 
+keepAddressAcrossReload();
 // The first picture must not flash in other colours.
 document.documentElement.dataset.theme = storedChoice("theme") ?? "system";
 classList.toggle("first-visit", isFirstVisit(location) || history.state?.isFirstVisit === true);

@@ -55,7 +55,7 @@ function choose(code: string): void {
   if (url.searchParams.has("lang")) {
     // Otherwise a reload would undo the choice.
     url.searchParams.set("lang", code);
-    history.replaceState(null, "", url);
+    history.replaceState(history.state, "", url);
   }
   void show(code);
 }
