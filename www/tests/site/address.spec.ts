@@ -139,6 +139,20 @@ test("a reload keeps an action that the address did not hold yet, and the welcom
   await expect(page.locator("body")).toHaveAttribute("data-section", "learn");
 });
 
+test("a reload opens a link whose first load has failed", async ({ page, complaints }) => {
+  await openPage(page);
+  await page.route(/\?scenario=/, (route) => route.fulfill({ status: 503, body: "Busy" }), {
+    times: 1,
+  });
+  await page.goto("./?scenario=leader-crash");
+  complaints.splice(0);
+  await afterTimers(page, 200);
+  await page.reload();
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  expect(await call(cluster, ({ controller }) => controller.source)).toBe("leader-crash");
+});
+
 test("a reload keeps the welcome after a change of language", async ({ page }) => {
   const cluster = await openAsVisitor(page, "?lang=zh-Hans");
   await call(cluster, (element) => element.pause());

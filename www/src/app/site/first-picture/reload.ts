@@ -1,10 +1,12 @@
 /**
- * Chromium chooses the address to reload before the page hears of the reload. If the page writes a
- * newer address after that, Chromium loads the older one, and drops `history.state`.
+ * Chromium and WebKit choose the address to reload before they notify the page. If the page writes a
+ * newer address after that, they load the older one, and drop `history.state`.
  */
 import { stored } from "../../../cluster/ui/storage.js";
 
 const KEY = "raftarium.last-address";
+/** Browsers round their clocks by up to this much. */
+const ROUNDING_MS = 100;
 
 /** After a reload, restores the last address and its state. Call this before anything reads them. */
 export function keepAddressAcrossReload(): void {
@@ -13,19 +15,16 @@ export function keepAddressAcrossReload(): void {
     return;
   }
   stored(() => {
-    const text = sessionStorage.getItem(KEY);
-    sessionStorage.removeItem(KEY);
+    const last = JSON.parse(sessionStorage.getItem(KEY) ?? "null");
     const [arrival] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-    if (text && arrival?.type === "reload") {
-      const { href, state } = JSON.parse(text);
-      history.replaceState(state, "", href);
+    // A page that was left before this load began is not the one that is reloaded: the user may be
+    // retrying another link, whose first load has failed.
+    if (last && arrival?.type === "reload" && last.leftMs > performance.timeOrigin - ROUNDING_MS) {
+      history.replaceState(last.state, "", last.href);
     }
   });
-  window.addEventListener("pagehide", ({ persisted }) => {
-    // A page in the back-forward cache may return, and its address may then change again.
-    if (!persisted) {
-      const last = { href: location.href, state: history.state };
-      stored(() => sessionStorage.setItem(KEY, JSON.stringify(last)));
-    }
+  window.addEventListener("pagehide", () => {
+    const last = { href: location.href, state: history.state, leftMs: Date.now() };
+    stored(() => sessionStorage.setItem(KEY, JSON.stringify(last)));
   });
 }
