@@ -53,8 +53,9 @@ after(async () => {
  *
  * @typedef {import("puppeteer-core").HTTPResponse} Response
  * @param {(page: import("puppeteer-core").Page, responses: Response[]) => Promise<void>} body
+ * @param {string} address the address to open first
  */
-async function onThePage(body) {
+async function onThePage(body, address = `${site}#laboratory`) {
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   /** @type {Response[]} */
@@ -76,12 +77,13 @@ async function onThePage(body) {
   });
   try {
     await page.setViewport({ width: 1280, height: 800 });
-    await page.goto(`${site}#laboratory`);
+    await page.goto(address);
     await body(page, responses);
+    // Closing the page cancels the downloads that are under way, which is no fault.
+    assert.deepEqual(complaints, []);
   } finally {
     await page.close();
   }
-  assert.deepEqual(complaints, []);
 }
 
 test("the element comes to life, from the site alone", async () => {
@@ -244,8 +246,6 @@ test("a host that calls itself without end does not tear the core", async () => 
 });
 
 test("the example store outlives its leader and a reload", async () => {
-  await onThePage(async (page) => {
-    await page.waitForFunction(() => document.querySelector("raft-cluster")?.snapshot);
-    await useStoreExample(page, `${site}examples/store/`);
-  });
+  // Leaving the laboratory would cancel the downloads of its later parts.
+  await onThePage((page) => useStoreExample(page, `${site}examples/store/`), "about:blank");
 });
