@@ -79,11 +79,12 @@ async function onThePage(body, address = `${site}#laboratory`) {
     await page.setViewport({ width: 1280, height: 800 });
     await page.goto(address);
     await body(page, responses);
-    // Closing the page cancels the downloads that are under way, which is no fault.
-    assert.deepEqual(complaints, []);
   } finally {
+    // Closing the page cancels the downloads that are under way, which is no fault.
+    page.off("requestfailed");
     await page.close();
   }
+  assert.deepEqual(complaints, []);
 }
 
 test("the element comes to life, from the site alone", async () => {

@@ -145,8 +145,9 @@ test("a reload opens a link whose first load has failed", async ({ page, complai
     times: 1,
   });
   await page.goto("./?scenario=leader-crash");
+  // A user needs longer to retry than the page allows for the rounding of clocks.
+  await afterTimers(page, 500);
   complaints.splice(0);
-  await afterTimers(page, 200);
   await page.reload();
   const cluster = page.locator("raft-cluster");
   await ready(cluster);

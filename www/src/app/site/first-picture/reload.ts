@@ -5,7 +5,7 @@
 import { stored } from "../../../cluster/ui/storage.js";
 
 const KEY = "raftarium.last-address";
-/** Browsers round their clocks by up to this much. */
+/** The allowance for browsers that round their clocks. */
 const ROUNDING_MS = 100;
 
 /** After a reload, restores the last address and its state. Call this before anything reads them. */
@@ -17,9 +17,11 @@ export function keepAddressAcrossReload(): void {
   stored(() => {
     const last = JSON.parse(sessionStorage.getItem(KEY) ?? "null");
     const [arrival] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+    // Unlike `performance.timeOrigin`, this time is on the same clock as `leftMs`.
+    const beganMs = Date.now() - performance.now();
     // A page that was left before this load began is not the one that is reloaded: the user may be
     // retrying another link, whose first load has failed.
-    if (last && arrival?.type === "reload" && last.leftMs > performance.timeOrigin - ROUNDING_MS) {
+    if (last && arrival?.type === "reload" && last.leftMs > beganMs - ROUNDING_MS) {
       history.replaceState(last.state, "", last.href);
     }
   });
