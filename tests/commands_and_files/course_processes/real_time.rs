@@ -27,10 +27,13 @@ fn plan(seed: u64, fields: &Value) -> Value {
 /// Returns a test file of each family, with the number of requests that may stay unanswered because they went
 /// to a killed replica.
 fn plans() -> [(&'static str, Value, u64); 7] {
+    // An election takes up to 2.4 s, and the new leader delays some gets for 2 s more. It must be able to answer
+    // them before it is killed, or the run ends.
     let leaders = json!([
         { "type": "kill_leader", "time": 1 },
-        { "type": "kill_leader", "time": 5 },
+        { "type": "kill_leader", "time": 7 },
     ]);
+    let leaders = json!({ "events": leaders, "end_wait": 6 });
     let followers = json!([
         { "type": "kill_non_leader", "time": 1 },
         { "type": "kill_non_leader", "time": 4 },
@@ -55,7 +58,7 @@ fn plans() -> [(&'static str, Value, u64); 7] {
     [
         ("simple", plan(1, &json!({})), 0),
         ("unreliable", plan(2, &json!({ "drops": 0.15 })), 0),
-        ("crash leaders", plan(3, &json!({ "events": leaders })), 10),
+        ("crash leaders", plan(3, &leaders), 10),
         (
             "crash followers",
             plan(4, &json!({ "drops": 0.05, "events": followers })),
