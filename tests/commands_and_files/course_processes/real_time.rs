@@ -27,8 +27,8 @@ fn plan(seed: u64, fields: &Value) -> Value {
 /// Returns a test file of each family, with the number of requests that may stay unanswered because they went
 /// to a killed replica.
 fn plans() -> [(&'static str, Value, u64); 7] {
-    // An election takes up to 2.4 s, and the new leader delays some gets for 2 s more. It must be able to answer
-    // them before it is killed, or the run ends.
+    // Without a split vote, an election takes up to 2.4 s, and the new leader delays some gets for 2 s more.
+    // It needs time to answer them before the next kill, and before the run's end.
     let leaders = json!([
         { "type": "kill_leader", "time": 1 },
         { "type": "kill_leader", "time": 7 },

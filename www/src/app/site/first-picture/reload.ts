@@ -1,6 +1,6 @@
 /**
- * Chromium and WebKit choose the address to reload before they notify the page. If the page writes a
- * newer address after that, they load the older one, and drop `history.state`.
+ * Chromium chooses the address to reload before it notifies the page. If the page writes a newer
+ * address after that, Chromium loads the older one, and drops `history.state`. WebKit loses that state too.
  */
 import { stored } from "../../../cluster/ui/storage.js";
 
