@@ -132,9 +132,8 @@ test("a reload keeps an action that the address did not hold yet, and the welcom
   expect(await call(cluster, (it) => it.simulation?.recording().interventions?.length)).toBe(1);
   await expect(page.locator(".welcome")).toBeVisible();
 
-  // Another visit in the same tab is no reload.
-  await page.goto("about:blank");
-  await page.goto("./#learn.lesson-1");
+  // Another visit in the same tab is no reload. The query makes the browser load the page again.
+  await page.goto("./?from=mail#learn.lesson-1");
   await ready(cluster);
   await expect(page.locator("body")).toHaveAttribute("data-section", "learn");
 });
