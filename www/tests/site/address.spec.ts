@@ -261,6 +261,7 @@ test("where the clipboard is denied, the link is there to be copied by hand", as
 
 test("another scenario is a step of the history, and its link opens it", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
+  await call(cluster, (element) => element.pause());
   await settled(page);
   await pickScenario(cluster, "bridge");
   await call(cluster, (element) => element.pause());
