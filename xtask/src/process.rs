@@ -156,6 +156,15 @@ pub(crate) fn line(command: &Command) -> String {
     line_for(command, cfg!(windows))
 }
 
+/// Quotes one word for this system's shell, if it needs quotes.
+pub(crate) fn quoted(word: &str) -> String {
+    if cfg!(windows) {
+        for_powershell(word)
+    } else {
+        for_unix(word)
+    }
+}
+
 /// Formats a command for a Unix shell, or for PowerShell 5.1, which has neither `&&` nor `NAME=value command`.
 fn line_for(command: &Command, is_powershell: bool) -> String {
     let quoted = if is_powershell {

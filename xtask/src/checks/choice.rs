@@ -2,8 +2,9 @@
 
 use std::fmt::Write as _;
 
+use super::filter::{self, WITH_FILTER};
 use super::{CHECKS, Check, Tier, changed, wide};
-use crate::process::{Failure, root};
+use crate::process::{Failure, Outcome, root};
 
 pub(super) const ALL: &str = "all";
 pub(super) const WIDE: &str = "wide";
@@ -19,6 +20,9 @@ pub(crate) struct Options {
     /// Begin the random tests of `wide` at this seed instead of a new one
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..wide::SEEDS_END))]
     pub(super) seed: Option<u64>,
+    /// Give these arguments to Playwright in `page-dev` or `page`, such as part of a file's name, or `-g TITLE`
+    #[arg(last = true, value_name = "FILTER")]
+    pub(super) filter: Vec<String>,
 }
 
 /// The checks that the user has asked for.
@@ -62,6 +66,21 @@ impl Choice {
     /// True if the user has named each check, and so wants to see its output.
     pub(super) fn is_by_name(&self) -> bool {
         self.tiers.is_empty() && self.since.is_none()
+    }
+
+    /// Refuses a filter that no check would take, or that would silently narrow a tier.
+    pub(super) fn allow_filter(&self, filter: &[String]) -> Outcome {
+        let is_taken = self.named.iter().any(|name| WITH_FILTER.contains(name));
+        if filter.is_empty() || (is_taken && self.is_by_name()) {
+            return Ok(());
+        }
+        Err(Failure::new(
+            "the arguments after `--` are only for the checks `page-dev` and `page`, chosen by name",
+            format!(
+                "run `cargo xtask test page-dev{}`",
+                filter::as_typed(filter)
+            ),
+        ))
     }
 
     /// Returns the chosen checks and those that build their input, in the order of the list.

@@ -7,6 +7,7 @@ use std::{env, fs};
 
 use serde_json::{Value, json};
 
+use super::filter::FILTER;
 use crate::process::{
     Failure, MIT_SOLUTION, Outcome, cargo, command, files_below, node_tool, output_of, root,
     target, www,
@@ -125,12 +126,20 @@ pub(super) fn doc() -> Command {
 }
 
 pub(super) fn types() -> Vec<Command> {
-    let tsc = |project| {
-        let mut tsc = node_tool("tsc");
-        tsc.args(["--project", project]);
-        tsc
-    };
-    [".", "tests"].map(tsc).into()
+    [".", "tests", "packaging/split"].map(tsc).into()
+}
+
+/// Leaves out the project that imports the light modules, which only the optimised build has.
+pub(super) fn types_dev() -> Commands {
+    setup::node_packages()?;
+    build::development_wasm()?;
+    Ok([".", "tests"].map(tsc).into())
+}
+
+fn tsc(project: &str) -> Command {
+    let mut tsc = node_tool("tsc");
+    tsc.args(["--project", project]);
+    tsc
 }
 
 // --- native tests ---
@@ -354,6 +363,7 @@ pub(super) fn site_dev() -> Commands {
     build::pack_core(&build::QUICK)?;
     let mut vite = node_tool("vite");
     vite.args(["build", "--mode", "one-core", "--outDir", "dist-dev"]);
+    vite.args(["--logLevel", "warn"]);
     Ok(vec![vite])
 }
 
@@ -365,7 +375,17 @@ pub(super) fn size() -> Commands {
 }
 
 pub(super) fn page() -> Commands {
-    Ok(vec![playwright(&[])?])
+    let mut tests = playwright(&[])?;
+    tests.args(FILTER.get().into_iter().flatten());
+    Ok(vec![tests])
+}
+
+pub(super) fn page_dev() -> Commands {
+    let mut commands = page()?;
+    for tests in &mut commands {
+        tests.env("RAFTARIUM_FIRST_TIER", "1");
+    }
+    Ok(commands)
 }
 
 pub(super) fn page_short() -> Commands {

@@ -91,6 +91,26 @@ pub(super) const CHECKS: &[Check] = &[
         commands: commands::wasm_short,
         ..USUAL
     },
+    // Two runs of Playwright would share its folder of results.
+    Check {
+        name: "page-dev",
+        about: "the page tests that match the filter after `--`, with the wasm modules of `serve`",
+        tier: Tier::Named,
+        needs: &[&NODE, &CHROMIUM],
+        built_by: &["site-dev"],
+        after: &["page-short"],
+        commands: commands::page_dev,
+        ..USUAL
+    },
+    Check {
+        name: "types-dev",
+        about: "tsc, with the wasm modules of `serve`",
+        tier: Tier::Named,
+        needs: &[&NODE, &NPM],
+        after: &["site-dev"],
+        commands: commands::types_dev,
+        ..USUAL
+    },
     Check {
         name: "golden",
         about: "the golden scripts, which `changed` runs first",
@@ -144,7 +164,7 @@ pub(super) const CHECKS: &[Check] = &[
         about: "the wasm modules and the page build",
         inputs: SITE,
         needs: &[&NODE, &NPM],
-        after: &["golden", "site-dev", "page-short"],
+        after: &["golden", "site-dev", "page-short", "page-dev", "types-dev"],
         commands: commands::site,
         ..USUAL
     },
@@ -397,7 +417,6 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || docs::check().map(|()| Vec::new()),
         ..USUAL
     },
-    // Two runs of Playwright would share its folder of results.
     Check {
         name: "page-more",
         about: "only the page tests that are tagged @all",

@@ -3,6 +3,7 @@
 mod changed;
 pub(crate) mod choice;
 mod commands;
+mod filter;
 mod list;
 mod long_lines;
 mod queue;
@@ -40,6 +41,7 @@ struct Check {
     /// The earlier checks that must not run beside this one, if they are chosen.
     after: &'static [&'static str],
     /// True if the check can fail on a busy machine. Such checks mostly wait, so they run side by side at the end.
+    /// One that fails is repeated once, alone.
     is_in_real_time: bool,
     /// Does the set-up, and returns the commands to run.
     commands: fn() -> Result<Vec<Command>, Failure>,
@@ -72,6 +74,8 @@ enum Status {
 struct Finished {
     name: &'static str,
     status: Status,
+    /// True if the check has failed once, so that `status` is that of its second run.
+    was_repeated: bool,
 }
 
 /// Runs the chosen checks. A failing check does not stop the others.
@@ -80,6 +84,7 @@ struct Finished {
 /// other, and print their output as they run.
 pub(crate) fn run(options: &Options) -> Outcome {
     let choice = Choice::parse(&options.names)?;
+    choice.allow_filter(&options.filter)?;
     let chosen = choice.checks()?;
     choose_seed(&chosen, options.seed)?;
     let possible = chosen.iter().filter(|check| check.is_possible());
@@ -90,7 +95,8 @@ pub(crate) fn run(options: &Options) -> Outcome {
         println!("The checks that need these programs are skipped.\n");
     }
     let mut finished = if choice.is_by_name() {
-        queue::run(&chosen, &missing, 1, single::spawn_openly)
+        let passes = |check: &Check| single::spawn_openly(check, &options.filter);
+        queue::run(&chosen, &missing, 1, passes)
     } else {
         println!(
             "The checks may take minutes. Their output goes to {}.\n",
@@ -102,10 +108,13 @@ pub(crate) fn run(options: &Options) -> Outcome {
         allow_for_another_rust(&mut finished);
     }
     println!("\n{}", counts(&finished));
+    for line in repeats(&finished) {
+        println!("{line}");
+    }
     if let Some(cost) = totals::cost() {
         println!("{cost}");
     }
-    conclusion(&finished, &missing)?;
+    conclusion(&finished, &missing, &options.filter)?;
     if choice.tiers == [Tier::First] {
         println!(
             "These checks passed {} tests.\n{ALL_ADDS}",
@@ -203,7 +212,7 @@ fn passed_tests(checks: &[&Check]) -> Result<usize, Failure> {
 
 /// Turns the failures that another version of Rust may have caused into warnings.
 fn allow_for_another_rust(finished: &mut [Finished]) {
-    for Finished { name, status } in finished {
+    for Finished { name, status, .. } in finished {
         if *status == Status::Failed && FOR_PINNED_RUST.contains(name) {
             *status = Status::Warned;
             let version = toolchain::PINNED;
@@ -226,8 +235,24 @@ fn counts(finished: &[Finished]) -> String {
     line
 }
 
+/// Returns a line of the summary for each check that has run twice.
+fn repeats(finished: &[Finished]) -> Vec<String> {
+    let repeated = finished.iter().filter(|check| check.was_repeated);
+    let line = |check: &Finished| {
+        let result = match check.status {
+            Status::Passed => "passed",
+            _ => "failed again",
+        };
+        format!(
+            "The check {} depends on real time. It failed, was repeated alone, and {result}.",
+            check.name
+        )
+    };
+    repeated.map(line).collect()
+}
+
 /// Fails if a check has failed, or was skipped although this system can have it.
-fn conclusion(finished: &[Finished], missing: &[&Program]) -> Outcome {
+fn conclusion(finished: &[Finished], missing: &[&Program], filter: &[String]) -> Outcome {
     let open = finished.iter();
     let open = open.filter(|check| matches!(check.status, Status::Failed | Status::Skipped(_)));
     let names: Vec<&str> = open.map(|check| check.name).collect();
@@ -240,6 +265,20 @@ fn conclusion(finished: &[Finished], missing: &[&Program]) -> Outcome {
         .any(|check| check.tier == Tier::Wide && names.contains(&check.name))
     {
         let _ = write!(hint, " --seed {}", wide::first_seed());
+    }
+    if names.iter().any(|name| filter::WITH_FILTER.contains(name)) {
+        hint.push_str(&filter::as_typed(filter));
+    }
+    let has_failed = |name| {
+        let mut checks = finished.iter();
+        checks.any(|check| check.name == name && check.status == Status::Failed)
+    };
+    if has_failed("page-dev") {
+        let _ = write!(
+            hint,
+            "\nSome page tests need the full site, whose build takes minutes: cargo xtask test page{}",
+            filter::as_typed(filter)
+        );
     }
     if !missing.is_empty() {
         let _ = write!(hint, "\n{}", programs::not_found(missing));

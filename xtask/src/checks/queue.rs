@@ -45,7 +45,28 @@ pub(super) fn run(
             scope.spawn(work);
         }
     });
-    shared.into_inner().expect("no worker panics").finished
+    let mut finished = shared.into_inner().expect("no worker panics").finished;
+    repeat_in_real_time(checks, &mut finished, passes);
+    finished
+}
+
+/// Runs each failed check in real time once more, while no other check loads the machine.
+fn repeat_in_real_time(
+    checks: &[&'static Check],
+    finished: &mut [Finished],
+    passes: impl Fn(&Check) -> bool,
+) {
+    for result in finished {
+        let check = checks.iter().find(|check| check.name == result.name);
+        let check = check.expect("only chosen checks finish");
+        if check.is_in_real_time && result.status == Status::Failed {
+            check.report("repeated alone, because a busy machine can fail it");
+            result.was_repeated = true;
+            if passes(check) {
+                result.status = Status::Passed;
+            }
+        }
+    }
 }
 
 struct Queue {
@@ -76,7 +97,11 @@ impl Queue {
 
     fn finish(&mut self, name: &'static str, status: Status) {
         self.running.retain(|check| check.name != name);
-        self.finished.push(Finished { name, status });
+        self.finished.push(Finished {
+            name,
+            status,
+            was_repeated: false,
+        });
     }
 }
 

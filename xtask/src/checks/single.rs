@@ -5,7 +5,7 @@ use std::io;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode, ExitStatus};
 
-use super::{CHECKS, Check, wide};
+use super::{CHECKS, Check, filter, wide};
 use crate::chromium;
 use crate::process::{self, Failure, Outcome, target};
 
@@ -19,11 +19,16 @@ pub(crate) struct Options {
     /// The first seed of the checks that take new seeds
     #[arg(long)]
     seed: u64,
+    /// The arguments for Playwright
+    #[arg(last = true)]
+    filter: Vec<String>,
 }
 
 /// Runs a check with its output on the terminal. True if it passes.
-pub(super) fn spawn_openly(check: &Check) -> bool {
-    spawn(check, &[])
+pub(super) fn spawn_openly(check: &Check, filter: &[String]) -> bool {
+    let mut options = vec!["--"];
+    options.extend(filter.iter().map(String::as_str));
+    spawn(check, &options)
 }
 
 /// Runs a check with its output in `target/checks`. True if it passes.
@@ -63,6 +68,7 @@ pub(crate) fn run(options: &Options) -> ExitCode {
     let check = CHECKS.iter().find(|check| check.name == options.name);
     let check = check.expect("only xtask starts this command");
     wide::FIRST_SEED.get_or_init(|| options.seed);
+    filter::FILTER.get_or_init(|| options.filter.clone());
     let start = std::time::Instant::now();
     let outcome = if options.quiet {
         run_quietly(check)

@@ -67,7 +67,7 @@ fn all_and_wide_choose_every_check_that_is_not_part_of_another() {
     let left_out: Vec<&str> = every.filter(|name| !all.contains(name)).collect();
     assert_eq!(
         left_out.join(" "),
-        "site-dev native-short page-short wasm-short golden page-more windows"
+        "site-dev native-short page-short wasm-short page-dev types-dev golden page-more windows"
     );
 }
 
@@ -81,7 +81,9 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
     let reason = "it needs Go 1.19 or later".to_owned();
     assert_eq!(status(&finished, "lint-go"), &Status::Skipped(reason));
     assert_eq!(counts(&finished), "2 passed, 0 failed, 3 skipped");
-    let error = conclusion(&finished, &missing).unwrap_err().to_string();
+    let error = conclusion(&finished, &missing, &[])
+        .unwrap_err()
+        .to_string();
     assert!(error.contains("Go 1.19 or later, Firefox"), "{error}");
 }
 
@@ -118,7 +120,7 @@ fn a_failed_build_skips_the_checks_of_its_output() {
     let finished = in_queue(&checks, &[], |check| check.name != "site");
     assert!(matches!(status(&finished, "page"), Status::Skipped(_)));
     assert_eq!(counts(&finished), "2 passed, 1 failed, 1 skipped");
-    assert!(conclusion(&finished, &[]).is_err());
+    assert!(conclusion(&finished, &[], &[]).is_err());
 }
 
 #[test]
@@ -126,25 +128,26 @@ fn a_check_that_the_system_cannot_have_is_skipped_without_failing_the_run() {
     let finished = [Finished {
         name: "page-webkit",
         status: Status::Impossible,
+        was_repeated: false,
     }];
     assert_eq!(counts(&finished), "0 passed, 0 failed, 1 skipped");
-    assert!(conclusion(&finished, &[]).is_ok());
+    assert!(conclusion(&finished, &[], &[]).is_ok());
 }
 
 #[test]
 fn with_another_rust_linters_only_warn_and_tests_still_fail() {
     let mut finished = in_queue(&chosen(&["format", "lint", "doc"]), &[], |_| false);
-    assert!(conclusion(&finished, &[]).is_err());
+    assert!(conclusion(&finished, &[], &[]).is_err());
     allow_for_another_rust(&mut finished);
     assert_eq!(
         counts(&finished),
         "0 passed, 0 failed, 0 skipped, 3 with warnings"
     );
-    assert!(conclusion(&finished, &[]).is_ok());
+    assert!(conclusion(&finished, &[], &[]).is_ok());
 
     let mut finished = in_queue(&chosen(&["native"]), &[], |_| false);
     allow_for_another_rust(&mut finished);
-    assert!(conclusion(&finished, &[]).is_err());
+    assert!(conclusion(&finished, &[], &[]).is_err());
 }
 
 #[test]
@@ -275,7 +278,7 @@ fn a_document_that_no_test_reads_chooses_only_the_check_of_links() {
 #[test]
 fn a_failed_wide_check_is_repeated_with_its_seed() {
     let finished = in_queue(&chosen(&["wide-protocol"]), &[], |_| false);
-    let error = conclusion(&finished, &[]).unwrap_err().to_string();
+    let error = conclusion(&finished, &[], &[]).unwrap_err().to_string();
     let seed = wide::first_seed();
     assert!(
         error.ends_with(&format!("test wide-protocol --seed {seed}")),
@@ -283,4 +286,62 @@ fn a_failed_wide_check_is_repeated_with_its_seed() {
     );
     let line = crate::process::line(&wide::native("--test replicas"));
     assert!(line.contains(&format!("{seed}..")), "{line}");
+}
+
+#[test]
+fn the_quick_checks_of_the_page_never_choose_the_optimised_build() {
+    assert_eq!(names_of(&chosen(&["page-dev"])), ["site-dev", "page-dev"]);
+    assert_eq!(names_of(&chosen(&["types-dev"])), ["types-dev"]);
+}
+
+#[test]
+fn a_filter_is_only_for_page_tests_that_are_chosen_by_name() {
+    let filter = ["clicker".to_owned()];
+    let allows = |names: &[&str]| Choice::parse(names).unwrap().allow_filter(&filter).is_ok();
+    assert!(allows(&["page-dev"]) && allows(&["lint-page", "page"]));
+    for names in [&[][..], &["native"], &[ALL, "page"], &["changed", "page"]] {
+        assert!(!allows(names), "{names:?}");
+    }
+}
+
+#[test]
+fn a_failure_on_the_quick_build_names_the_same_tests_on_the_full_site() {
+    let filter = ["clicker", "-g", "a press"].map(str::to_owned);
+    let hint = |failing: &str| {
+        let finished = in_queue(&chosen(&["page-dev"]), &[], |check| check.name != failing);
+        conclusion(&finished, &[], &filter).unwrap_err().to_string()
+    };
+    let error = hint("page-dev");
+    assert!(
+        error.contains("test page-dev -- clicker -g 'a press'"),
+        "{error}"
+    );
+    assert!(
+        error.ends_with("test page -- clicker -g 'a press'"),
+        "{error}"
+    );
+    assert!(!hint("site-dev").contains("test page --"));
+}
+
+#[test]
+fn only_a_failed_check_in_real_time_is_repeated_and_only_once_after_all_others() {
+    let checks = chosen(&["lint", "real-time", "real-time-go", "real-time-node"]);
+    let started = std::sync::Mutex::new(Vec::new());
+    let finished = in_queue(&checks, &[], |check| {
+        let mut started = started.lock().unwrap();
+        let is_repeat = started.contains(&check.name);
+        started.push(check.name);
+        check.name == "real-time-node" || (check.name == "real-time" && is_repeat)
+    });
+    let mut repeated = started.into_inner().unwrap().split_off(checks.len());
+    repeated.sort_unstable();
+    assert_eq!(repeated, ["real-time", "real-time-go"]);
+    assert_eq!(status(&finished, "real-time"), &Status::Passed);
+    assert_eq!(status(&finished, "real-time-go"), &Status::Failed);
+    assert_eq!(counts(&finished), "2 passed, 2 failed, 0 skipped");
+    let mut lines = repeats(&finished);
+    lines.sort_unstable();
+    assert_eq!(lines.len(), 2);
+    assert!(lines[0].contains("real-time ") && lines[0].ends_with("passed."));
+    assert!(lines[1].contains("real-time-go") && lines[1].ends_with("failed again."));
 }
