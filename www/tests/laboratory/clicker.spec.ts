@@ -15,6 +15,7 @@ import { expectTrueFact } from "./reader.js";
 
 const PUT = { put: { key: "x", value: "1" } };
 const CRASH = { crash: { replica: 2 } };
+const PRESSES_MAX = 500;
 
 function begin(lab: Laboratory, scenario = "first-election", us = 1_000_000): void {
   lab.controller.pace.speed = FIRST_SPEED;
@@ -355,18 +356,46 @@ test("“Step back” also walks through sentences that were played, and an acti
   ]);
 });
 
-/** Collects the sentences that appear, each checked against the run. */
-function listen(lab: Laboratory, trail: () => string): string[] {
-  const texts: string[] = [];
+/** Collects the facts that appear, each checked against the run. */
+function listen(lab: Laboratory, trail: () => string): Fact[] {
+  const facts: Fact[] = [];
   lab.controller.observe({
     stateChanged({ line: before }, { line }) {
       if (line?.fact && line !== before) {
         expectTrueFact(lab, trail());
-        texts.push(line.text);
+        facts.push(line.fact);
       }
     },
   });
-  return texts;
+  return facts;
+}
+
+/** Returns the winners, commits and answers. Other sentences may depend on the moments at which frames end. */
+function outcomesIn(facts: readonly Fact[]): string[] {
+  return facts.flatMap((fact) => {
+    switch (fact.kind) {
+      case "elected":
+        return `R${fact.candidate} wins term ${fact.term}`;
+      case "commit":
+      case "inherited":
+      case "repeat":
+        return `R${fact.leader} commits ${fact.index}`;
+      case "answer":
+        return `R${fact.replica} answers ${JSON.stringify(fact.operation)}`;
+      default:
+        return [];
+    }
+  });
+}
+
+/** Presses “Step forward” while a condition holds. */
+function pressWhile(lab: Laboratory, holds: () => unknown): void {
+  for (let presses = 0; holds(); presses += 1) {
+    if (presses > PRESSES_MAX) {
+      throw new Error(`This holds after any number of presses: ${holds}`);
+    }
+    press(lab);
+  }
 }
 
 /** True if a waiting sentence or a new note would follow the shown sentence at once. */
@@ -377,32 +406,32 @@ function hasMoreToSay({ controller, simulation, view }: Laboratory): boolean {
   return queue?.hasWaitingFacts || notes.some(({ kind }) => !told?.includes(kind));
 }
 
-test("stepping gets the same sentences as playing, by hand and from the link", {
+test("stepping names the same winners, commits and answers as playing, by hand and from the link", {
   tag: "@wide",
 }, ({ lab }) => {
   const { controller } = lab;
   let trail = "";
-  const texts = listen(lab, () => trail);
+  const facts = listen(lab, () => trail);
   // With every replica down, no event may be left, and then a press lets no time pass.
   const hasEvents = () => lab.simulation.dueAt() !== undefined;
   const stepTo = (us: number) => {
     const isEarly = () => lab.simulation.nowUs < us && hasEvents();
-    while (isEarly() || controller.narrator.queue?.isUpToDate === false) {
-      press(lab);
-    }
+    pressWhile(lab, () => isEarly() || controller.narrator.queue?.isUpToDate === false);
   };
   controller.pace.speed = 1 / 2;
   const pinned = [
     730_220, // A redirect waits for the disk of a deposed leader.
     286_275_282, // A replica without a leader keeps a retry, while the first attempt's entry waits.
     286_275_283, // An action occurs at the moment of a note.
+    286_275_546, // A candidate catches up in the frame in which its log is refused.
+    555_000_103, // A log is repaired in the frame in which it does not match.
   ];
   for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), ...pinned]) {
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     trail = `seed ${seed}:`;
     lab.open({ replicas, seed });
-    texts.length = 0;
+    facts.length = 0;
     stepTo(500_000);
     for (let left = 4; left > 0; left -= 1) {
       const { leader = 1, now_us } = lab.view;
@@ -426,29 +455,60 @@ test("stepping gets the same sentences as playing, by hand and from the link", {
       lab.drawFrame();
       stepTo(now_us + 1 + below(2_000_000));
       // An action would drop the sentences that still wait. A link holds only the action's moment, so it keeps them.
-      while (hasMoreToSay(lab)) {
-        press(lab);
-      }
+      pressWhile(lab, () => hasMoreToSay(lab));
     }
-    const byHand = texts.splice(0);
+    expect(facts.length, trail).toBeGreaterThan(4);
+    const byHand = outcomesIn(facts);
     const endUs = lab.simulation.nowUs;
-    expect(byHand.length, trail).toBeGreaterThan(4);
     const link = controller.sharing.address()?.fragment ?? "";
 
     controller.open(link);
     COMMANDS.watchFromStart.run(controller);
-    texts.length = 0;
+    facts.length = 0;
     while (lab.simulation.nowUs < endUs || controller.narrator.queue?.isRead === false) {
       lab.drawFrame();
     }
-    expect(texts.slice(0, byHand.length), `played, ${trail}`).toEqual(byHand);
+    expect(outcomesIn(facts), `played, ${trail}`).toEqual(byHand);
 
     controller.open(link);
     lab.goTo(0);
-    texts.length = 0;
-    while (texts.length < byHand.length && lab.simulation.nowUs <= endUs) {
-      press(lab);
-    }
-    expect(texts.slice(0, byHand.length), `stepped, ${trail}`).toEqual(byHand);
+    facts.length = 0;
+    pressWhile(
+      lab,
+      () => outcomesIn(facts).length < byHand.length && lab.simulation.nowUs <= endUs,
+    );
+    expect(outcomesIn(facts), `stepped, ${trail}`).toEqual(byHand);
   }
+});
+
+test("quick presses lose no note that playing shows", ({ lab }) => {
+  const { controller } = lab;
+  const facts = listen(lab, () => "");
+  const actions = [
+    { at_us: 526_289, do: { crash: { replica: "leader" } } },
+    { at_us: 1_686_787, do: { request: { operation: PUT } } },
+    { at_us: 2_511_200, do: { restart: { replica: "crashed" } } },
+  ];
+  controller.pace.speed = FIRST_SPEED;
+  lab.open({ seed: 13, replicas: 5, actions });
+  // Each press comes after a second, while the last one still plays.
+  for (let left = 80; left > 0 && facts.at(-1)?.kind !== "caught_up"; left -= 1) {
+    COMMANDS.stepForward.run(controller);
+    for (let frame = 0; frame < 60; frame += 1) {
+      lab.drawFrame(1000 / 60);
+    }
+  }
+  const kinds = facts.map(({ kind }) => kind);
+  expect(kinds.slice(kinds.lastIndexOf("fault"))).toEqual(
+    expect.arrayContaining(["empty_store", "caught_up"]),
+  );
+});
+
+test("an assertion that fails inside a frame ends its test", ({ lab }) => {
+  begin(lab);
+  lab.apply(CRASH);
+  listen(lab, () => {
+    throw new Error("The sentence is wrong.");
+  });
+  expect(() => pressUntil(lab, "elected")).toThrow("The sentence is wrong.");
 });

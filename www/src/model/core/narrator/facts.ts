@@ -17,6 +17,7 @@ import type {
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
 import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
+import { moreUpToDate } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Hop } from "./hops.js";
 
@@ -137,6 +138,26 @@ export interface Reporter {
   /** The virtual times at which a new fact may arise, besides the arrivals of those messages. */
   readonly stopsUs: readonly number[];
   readonly isOver: boolean;
+}
+
+/** True if a fact describes a decision, and a later event of the same frame has already removed its reason. */
+export function isOutdated(fact: Fact, { world, view }: Change): boolean {
+  if (fact.kind === "refusal") {
+    const voter = view.replicas[fact.voter - 1];
+    const candidate = view.replicas[fact.candidate - 1];
+    // A log that is all in a snapshot shows no term to compare.
+    const hasCaughtUp =
+      voter && candidate?.log.terms.length && moreUpToDate(candidate, voter) === candidate;
+    return Boolean(
+      candidate?.votes.includes(fact.voter) || ("log_out_of_date" in fact.reason && hasCaughtUp),
+    );
+  }
+  if (fact.kind === "mismatch") {
+    const index = view.replicas[fact.leader - 1]?.log.last_index ?? 0;
+    const last = world.entry(fact.leader, index);
+    return last !== undefined && world.entry(fact.replica, index)?.term === last.term;
+  }
+  return false;
 }
 
 export function awaitsFirstElection({ replicas }: View): boolean {

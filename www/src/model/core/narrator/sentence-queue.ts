@@ -5,7 +5,14 @@
 import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { FLIGHT_MS, readingSpeedup, USUAL_LATENCY_US } from "../speed.js";
-import { type Change, type Fact, flightIn, type MessageInFlight, type Reporter } from "./facts.js";
+import {
+  type Change,
+  type Fact,
+  flightIn,
+  isOutdated,
+  type MessageInFlight,
+  type Reporter,
+} from "./facts.js";
 import { KINDS, type Motion } from "./kinds.js";
 import { factText } from "./sentences.js";
 
@@ -218,6 +225,7 @@ export class SentenceQueue {
         this.#waiting.push(fact);
       }
     }
+    this.drop((fact) => fact !== this.fact && isOutdated(fact, change));
     const next = this.#unreadMs <= 0 ? this.#waiting.shift() : undefined;
     if (next) {
       this.#begin(next, readingMs(factText(next)));
