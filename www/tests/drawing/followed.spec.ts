@@ -113,7 +113,45 @@ test("a voter says why it refuses, and does not call a longer log behind", ({ la
     story: captionsAt(320, 350),
   })) {
     expect(seen).toContain(speech.last_term_is_older);
-    expect(seen).not.toContain(speech.log_is_behind);
+    expect(seen).not.toContain(speech.log_is_shorter);
+    const last = say(speech.my_last_entry, { index: 3, term: 1 });
+    expect(seen).toContain(`${speech.brief_request_vote} ${last}`);
+  }
+});
+
+test("a refusal says whether the candidate's log is shorter, or ends in an older term", ({
+  lab,
+}) => {
+  const missing = (...missed: Action[]) => {
+    const timed: Timed[] = [
+      [10, timeOut(1)],
+      [90, { crash: { replica: 3 } }, ...missed],
+      [195, { crash: { replica: "leader" } }],
+      [200, { restart: { replica: 3 } }, timeOut(3)],
+      [230, timeOut(3)],
+    ];
+    const [seen = []] = watch(lab, [190, 255], timed, { story: captionsAt(200, 230, 260) });
+    return [speech.log_is_shorter, speech.last_term_is_older].filter((it) => seen.includes(it));
+  };
+  expect(missing(...putAt(1, "1"))).toEqual([speech.log_is_shorter]);
+  expect(missing(timeOut(2))).toEqual([speech.last_term_is_older]);
+});
+
+test("a lost answer is called lost, and only the repeated request shows its number", ({ lab }) => {
+  const timed: Timed[] = [
+    [10, timeOut(2)],
+    [100, ...putAt(2, "1")],
+    [120, { set_client_network: { quality: { ...LINK, loss: "1/1" } } }],
+    [150, { set_client_network: { quality: LINK } }],
+  ];
+  const settings = { clients: { request_timeout_us: 200_000 }, story: captionsAt(100, 300, 400) };
+  const numbered = `Put x = 1 ${say(speech.request_number, { sequence: 1 })}`;
+  for (const seen of watch(lab, [95, 150], timed, settings)) {
+    expect(seen).toContain(`x = 1 saved ✕ ${speech.lost_reply}`);
+    expect(seen).not.toContain(numbered);
+  }
+  for (const seen of watch(lab, [295, 340], timed, settings)) {
+    expect(seen).toContain(numbered);
   }
 });
 
@@ -135,6 +173,8 @@ test("a repair shows why entries are rejected, and how the next index goes back"
     clients: { attempts_max: 1 },
     story: captionsAt(350, 500),
   });
+  const question = say(speech.do_you_have, { index: 2, term: 2 });
+  expect(seen).toContain(`${question} ${say(speech.then_add, { entries: "no-op" })}`);
   expect(seen).toContain(say(speech.other_entry, { index: 2, term: 1 }));
   expect(seen.filter((text) => text.includes("next"))).toEqual(
     [3, 2].map((next) => say(stage.progress, { match: 0, next })),

@@ -7,6 +7,7 @@ import type {
   MessageDetail,
   MessageKind,
   Operation,
+  ReplicaView,
   View,
 } from "../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
@@ -29,8 +30,6 @@ export interface Taught {
   readonly terms: boolean;
   /** The log indices of the entries that the lesson step is about. */
   readonly cells: readonly number[];
-  /** True if there is room for the longer form of a question. */
-  readonly isRoomy?: boolean;
 }
 
 /**
@@ -236,11 +235,7 @@ function sentencesOf(
         return isTrial ? words.would_vote : words.vote_granted;
       }
       if (behind) {
-        // A log that is not shorter has lost by its last term (§5.4.1).
-        const isAsLong = sender && receiver && receiver.log.last_index >= sender.log.last_index;
-        // Either log may have grown since the refusal.
-        const isOlder = (receiver?.log.terms.at(-1) ?? 0) < (sender?.log.terms.at(-1) ?? 0);
-        return isAsLong && isOlder ? words.last_term_is_older : words.log_is_behind;
+        return sender && receiver ? shortcomingOf(receiver, sender) : words.log_is_behind;
       }
       if (isTrial) {
         return words.would_not_vote;
@@ -306,6 +301,17 @@ function sentencesOf(
   };
 }
 
+/** Returns the way in which a candidate's log is behind a voter's. The last terms count before the lengths (§5.4.1). */
+function shortcomingOf(candidate: ReplicaView, voter: ReplicaView): string {
+  const [own = 0, other = 0] = [candidate, voter].map(({ log }) => log.terms.at(-1));
+  if (own < other && candidate.log.last_index > 0) {
+    return words.last_term_is_older;
+  }
+  // Either log may have changed since the refusal.
+  const isShorter = own <= other && candidate.log.last_index < voter.log.last_index;
+  return isShorter ? words.log_is_shorter : words.log_is_behind;
+}
+
 /**
  * True if the message is a heartbeat. If the logs are hidden, a new leader's no-op also counts as a
  * heartbeat.
@@ -343,10 +349,7 @@ function appendWords(
   const isNamed = entries.length > 0 && taught.cells.includes(before.index);
   if (taught.logs && before.index > 0 && (lacks || conflicts || isNamed)) {
     const question = taught.terms
-      ? say(taught.isRoomy ? words.do_you_have_in_full : words.do_you_have, {
-          index: before.index,
-          term: before.term,
-        })
+      ? say(words.do_you_have, { index: before.index, term: before.term })
       : say(words.do_you_have_entry, { index: before.index });
     const addition =
       entries.length > 0 ? [say(words.then_add, { entries: carriedText(detail) })] : [];

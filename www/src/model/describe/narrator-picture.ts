@@ -1,32 +1,29 @@
 /** Makes the picture of a frame while the narrator speaks, with the signs that the lessons use. */
-import speech from "../../../../src/text/en/speech.json" with { type: "json" };
-import type { MessageKind, View } from "../../../pkg/raftarium.js";
-import { fullWords } from "../../base/text/message-words.js";
-import { PERSON } from "../../base/wasm/person.js";
-import type { Link, Message, Replica } from "../../picture/scene/scene.js";
+import type { Link, Message, Replica, Scene } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
-import type { Fact, MessageInFlight } from "../core/narrator/facts.js";
-import { holdsTime } from "../core/narrator/line.js";
+import type { Fact } from "../core/narrator/facts.js";
+import { holdsTime, type Line } from "../core/narrator/line.js";
 import type { SentenceQueue } from "../core/narrator/sentence-queue.js";
 import { FIRST_SPEED } from "../core/speed.js";
+import { quotedCells, withLosses } from "./caption-marks.js";
+import { followedWords } from "./followed-words.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
 /** The opacity of the messages that do not belong to the sentence. */
 const FAINT = 0.25;
-const REFUSALS: readonly MessageKind[] = ["vote_denied", "pre_vote_denied", "append_rejected"];
 
 /** Lights single messages instead of links, since a heartbeat may share their link. */
 class MessageSpotlight extends Spotlight {
-  readonly #followedMessages: readonly MessageInFlight[];
+  readonly #ids: readonly number[];
 
-  constructor(followedMessages: readonly MessageInFlight[]) {
+  constructor(messages: readonly { readonly id: number }[]) {
     super();
-    this.#followedMessages = followedMessages;
+    this.#ids = messages.map(({ id }) => id);
   }
 
   override lights(link: Link): boolean {
-    return "id" in link && this.#followedMessages.some(({ id }) => id === link.id);
+    return "id" in link && this.#ids.some((id) => id === link.id);
   }
 }
 
@@ -42,10 +39,20 @@ export function pictureFor({
   return told && !isPlain && holdsTime(state.line) ? narratorPicture(told) : markedPicture;
 }
 
-const markedPicture: DescribeFrame = (playback, ...rest) => {
-  const { scene, look } = framePicture(playback, ...rest);
-  const names = playback.state.line?.names ?? [];
-  return { scene, look: names.length > 0 ? { ...look, marks: new Spotlight(names, 1) } : look };
+const markedPicture: DescribeFrame = (playback, run, frame, setting) => {
+  const { line } = playback.state;
+  const { scene: plain, look } = framePicture(playback, run, frame, setting);
+  const scene = withLosses(plain, line, run, frame);
+  const marks = marksOn(scene, line);
+  const losses = scene.messages.filter(isLoss);
+  return {
+    scene,
+    look: {
+      ...look,
+      spotlight: losses.length > 0 ? new MessageSpotlight(losses) : undefined,
+      marks: marks.about.length > 0 || line?.caption ? marks : undefined,
+    },
+  };
 };
 
 export function narratorPicture(
@@ -66,47 +73,29 @@ export function narratorPicture(
     const stressed = (message: Message): Message => {
       const followed = followedMessages.find(({ id }) => id === message.id);
       return followed
-        ? { ...message, ...wordsOf(followed, frame.view) }
+        ? { ...message, ...followedWords(followed, message, frame.view) }
         : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
     };
+    const messages = isWaiting ? scene.messages : scene.messages.map(stressed);
+    const replicas = scene.replicas.map((replica) => withTally(replica, fact));
+    const shown = withLosses({ ...scene, messages, replicas }, state.line, run, frame);
     return {
-      scene: {
-        ...scene,
-        messages: isWaiting ? scene.messages : scene.messages.map(stressed),
-        replicas: scene.replicas.map((replica) => withTally(replica, fact)),
-      },
+      scene: shown,
       look: {
         ...look,
-        spotlight: new MessageSpotlight(followedMessages),
-        marks: new Spotlight(state.line?.names, 1),
+        spotlight: new MessageSpotlight([...followedMessages, ...shown.messages.filter(isLoss)]),
+        marks: marksOn(scene, state.line),
       },
     };
   };
 }
 
-/** Returns the words for a followed message whose usual label does not say what it means. */
-function wordsOf(message: MessageInFlight, view: View): Partial<Message> {
-  const { kind, from, to } = message;
-  if (kind === "heartbeat" && hasWaitingRead(view, from)) {
-    return { label: [speech.do_i_lead] };
-  }
-  if (kind === "append_accepted" && hasWaitingRead(view, to)) {
-    return { label: [speech.you_lead] };
-  }
-  const said = fullWords(message, view, { logs: true, terms: true, cells: [] });
-  if (kind === "client_redirect") {
-    return { label: said.lines };
-  }
-  // A heartbeat that will be rejected asks the question that the rejection answers.
-  const explains = REFUSALS.includes(kind) || (kind === "heartbeat" && said.asks !== undefined);
-  return explains ? { speech: said } : {};
+function marksOn(scene: Scene, line: Line | undefined): Spotlight {
+  return new Spotlight([...(line?.names ?? []), ...quotedCells(line?.caption ?? "", scene)], 1);
 }
 
-/** True if the user's read waits at a leader, or at a follower that has asked this leader. */
-function hasWaitingRead({ replicas, clients }: View, id: number): boolean {
-  const own = clients[PERSON - 1]?.current;
-  const asked = own && "get" in own.operation ? replicas[(own.asked ?? 0) - 1] : undefined;
-  return asked !== undefined && asked.waiting_reads > 0 && (asked.id === id || asked.leader === id);
+function isLoss({ isLost, isDoomed }: Message): boolean {
+  return Boolean(isLost || isDoomed);
 }
 
 function withTally(replica: Replica, fact: Fact | undefined): Replica {

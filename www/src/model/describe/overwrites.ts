@@ -1,6 +1,7 @@
 /**
  * Decides which overwritten entries the picture names. Unlike a flash, the word is meant to be read, so it
- * lasts for wall time, whatever the speed and the narrator do to virtual time.
+ * lasts for wall time, whatever the speed and the narrator do to virtual time. Under captions, it also
+ * stays as long as the caption that follows it.
  */
 import type { View } from "../../../pkg/raftarium.js";
 import { hasBug } from "../../base/wasm/rules.js";
@@ -9,11 +10,16 @@ import type { Controller } from "../core/controller.js";
 import type { Frame } from "../core/session.js";
 import { lifeUs, STORY_US } from "../core/time/flash-kinds.js";
 import type { RunningWorld } from "../core/world/running-world.js";
+import { captionTimes } from "./caption-marks.js";
 
 const SHOWN_MS = 3000;
 
+interface TimedOverwrite extends Overwrite {
+  readonly atUs: number;
+}
+
 export class Overwrites {
-  #shown: (Overwrite & { readonly untilMs: number })[] = [];
+  #shown: (TimedOverwrite & { readonly untilMs: number })[] = [];
   /** The previous frame, unless the run has jumped since. */
   #before: { readonly run: RunningWorld; readonly view: View } | undefined;
   #cancelRedraw: (() => void) | undefined;
@@ -38,30 +44,30 @@ export class Overwrites {
     const hasEvents = frame.view.events !== before?.events;
     const { isRunning } = controller.pace;
     this.#before = { run, view: frame.view };
+    const captionUs = captionTimes(controller.state.line, run)?.previousUs ?? Infinity;
     // A paused picture keeps its words until the next step.
     if (isRunning || hasEvents) {
-      this.#shown = this.#shown.filter(({ untilMs }) => nowMs < untilMs);
+      this.#shown = this.#shown.filter(({ untilMs, atUs }) => nowMs < untilMs || atUs > captionUs);
     }
-    for (const overwrite of hasEvents ? newIn(frame, before, controller.speed) : []) {
+    // After a jump, the picture names the overwrites that playing would still show.
+    const sinceUs = before ? 0 : frame.nowUs - lifeUs("truncated", controller.speed);
+    for (const overwrite of hasEvents ? overwritesIn(frame, sinceUs, before) : []) {
       const others = this.#shown.filter(({ replica }) => replica !== overwrite.replica);
       this.#shown = [...others, { ...overwrite, untilMs: nowMs + SHOWN_MS }];
     }
     // No frame is drawn while nothing moves, so the end of a word asks for one.
-    const [oldest] = isRunning ? this.#shown : [];
+    const oldest = isRunning ? this.#shown.find(({ untilMs }) => nowMs < untilMs) : undefined;
     this.#cancelRedraw?.();
     this.#cancelRedraw =
       oldest && run.clock.after(oldest.untilMs - nowMs, () => controller.redraw());
-    return this.#shown;
+    const isShown = ({ replica }: Overwrite) => this.#shown.some((it) => it.replica === replica);
+    return [...this.#shown, ...overwritesIn(frame, captionUs).filter((it) => !isShown(it))];
   }
 }
 
-/** Returns the overwrites since the view `before`. After a jump, returns those that playing would still show. */
-function newIn(
-  { view, recent, nowUs }: Frame,
-  before: View | undefined,
-  speed: number,
-): Overwrite[] {
-  const sinceUs = Math.max(STORY_US, before ? 0 : nowUs - lifeUs("truncated", speed));
+/** Returns the overwrites after a time, and since the view `before`. */
+function overwritesIn({ view, recent }: Frame, afterUs: number, before?: View): TimedOverwrite[] {
+  const sinceUs = Math.max(STORY_US, afterUs);
   return recent.flatMap(({ event, at_us, what }) => {
     if (!("log_truncated" in what) || at_us <= sinceUs || event <= (before?.events ?? 0)) {
       return [];
@@ -70,6 +76,6 @@ function newIn(
     // The notice does not say where the log ended. A correct replica has dropped an entry, but a flawed one may not.
     const seen = before?.replicas[replica - 1]?.log.last_index ?? kept + 1;
     const last = hasBug(view) ? seen : Math.max(seen, kept + 1);
-    return last > kept ? { replica, first: kept + 1, last } : [];
+    return last > kept ? { replica, first: kept + 1, last, atUs: at_us } : [];
   });
 }

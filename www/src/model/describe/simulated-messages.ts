@@ -5,6 +5,7 @@ import { IS_REPLY } from "../../base/text/messages.js";
 import { countMessages, type InFlight, readMessages } from "../../base/wasm/in-flight.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import type { Message } from "../../picture/scene/scene.js";
+import type { Loss } from "../../picture/scene/spotlight.js";
 import type { Frame } from "../core/session.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 import { type SceneOptions, termShown } from "./options.js";
@@ -59,15 +60,11 @@ export function messagesOf(
     }
   }
   const losses = spotlight?.losses(frame.recent, messages, nowUs) ?? [];
-  return [
-    ...losses.map(({ atUs: _, ...loss }) => ({
-      ...loss,
-      isLost: true,
-      label: ["✕"],
-      speech: lostWords(loss.kind),
-    })),
-    ...messages,
-  ];
+  return [...losses.map(lostMessage), ...messages];
+}
+
+export function lostMessage({ atUs: _, ...loss }: Loss): Message {
+  return { ...loss, isLost: true, label: ["✕"], speech: lostWords(loss.kind) };
 }
 
 /** True if an acknowledgement reports no new entry to its leader, and no read waits for it. */

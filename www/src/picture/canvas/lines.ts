@@ -6,7 +6,7 @@ const WIDE = /[\p{sc=Han}\u3001-\u303f\uff01-\uff60]/u;
 const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者为 ]/u;
 const NEVER_LAST = /[\p{Ps}\p{Pi}已] *$/u;
 /** A term or an entry stays with its number. */
-const NEVER_APART = /(任期|条目)\n\d/;
+const NEVER_APART = /(term|entry:?|任期|条目)\n\d/;
 
 let segmenter: Intl.Segmenter | undefined;
 
@@ -31,7 +31,9 @@ export function wrapped(
 /** Breaks a line as near to its middle as its words allow. */
 export function halves(line: string): string[] {
   const middle = line.length / 2;
-  const [at] = breaksIn(line).sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
+  const [at] = breaksIn(line)
+    .filter((end) => !NEVER_APART.test(`${line.slice(0, end)}\n${line.slice(end + 1)}`))
+    .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
   return at === undefined ? [line] : [line.slice(0, at), line.slice(startAfter(line, at))];
 }
 

@@ -241,12 +241,12 @@ export interface Message extends Link {
   readonly isDuplicate?: boolean | undefined;
   /** True if the message was lost at `share`, and is still shown because a text is about it. */
   readonly isLost?: boolean | undefined;
+  /** True if the message is still in flight, but is drawn as lost, because it will not arrive. */
+  readonly isDoomed?: boolean | undefined;
 }
 
 export interface Speech {
   readonly lines: readonly string[];
-  /** A longer wording, for a large stage. */
-  readonly roomy?: readonly string[] | undefined;
   /** The index of the entry that the message asks about or rejects. */
   readonly asks?: number | undefined;
 }

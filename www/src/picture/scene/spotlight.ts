@@ -8,7 +8,7 @@ import { endOf, type Link } from "./scene.js";
  * the lesson step and no matching message is in flight, this time is measured back from the latest
  * matching loss instead of from the current time.
  */
-const JUST_US = 60_000;
+export const JUST_US = 60_000;
 
 /** A message that was lost on its way. */
 export interface Loss extends Link {
@@ -107,7 +107,7 @@ export function isClientMessage(subject: StepSubject): boolean {
 }
 
 /** Returns the loss that a notice reports, in a list that is empty for other notices. */
-function lossIn({ what, at_us: atUs }: Notice): Loss[] {
+export function lossIn({ what, at_us: atUs }: Notice): Loss[] {
   if (!("message_lost" in what)) {
     return [];
   }

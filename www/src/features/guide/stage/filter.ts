@@ -63,10 +63,7 @@ function lessonWords(
       : said;
   return {
     label: noted(briefWords(kind, detail, taught)).lines,
-    speech: {
-      ...noted(fullWords(detail, view, taught)),
-      roomy: noted(fullWords(detail, view, { ...taught, isRoomy: true })).lines,
-    },
+    speech: noted(fullWords(detail, view, taught)),
     carries: detail.short,
   };
 }

@@ -32,6 +32,8 @@ export interface Line {
   readonly text: string;
   /** The replicas and entries that the sentence names. */
   readonly names: readonly StepSubject[];
+  /** The author's words in the text, if it has any. */
+  readonly caption?: string | undefined;
   /** The fact from which the text was made, while time waits. */
   readonly fact?: Fact | undefined;
 }
@@ -55,7 +57,9 @@ export function lineOf(
   const fact = (replay ?? flow)?.queue.fact ?? recalled;
   if (fact && (replay || recalled || flow?.waits)) {
     const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
-    return { kind, text: factText(fact), names: marksOf(fact), fact };
+    const text = factText(fact);
+    const caption = kind === "caption" ? text : undefined;
+    return { kind, text, names: marksOf(fact), caption, fact };
   }
   if (replay) {
     return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };
@@ -76,7 +80,8 @@ export function lineOf(
   const caption = subject === undefined ? authorsText(state, run, view) : undefined;
   const latest = subject ?? caption ?? outcome;
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
-  return { kind: done.length > 0 ? "outcome" : "background", text, names: marksIn(caption ?? "") };
+  const kind = done.length > 0 ? "outcome" : "background";
+  return { kind, text, names: marksIn(caption ?? ""), caption };
 }
 
 /** Says what a run is about, before it has begun. */

@@ -69,7 +69,7 @@ export function withArrow(
   covers: readonly Disc[],
 ): PlacedMessage {
   const { message, track } = placed;
-  if (!spotlight?.lights(message) || track.isCut || message.isLost) {
+  if (!spotlight?.lights(message) || track.isCut || message.isLost || message.isDoomed) {
     return placed;
   }
   const isFree = (share: number) => {

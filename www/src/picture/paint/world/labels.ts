@@ -17,8 +17,8 @@ const LABELS_MAX = 10;
 /** If more messages than this could speak, a sender says the same sentence only once. */
 const FEW = 4;
 const SPEECHES_MAX = 5;
-/** The distances between neighbours below which a sentence is said once, and from which its long form is used. */
-const SPACING = { tight: 125, roomy: 260 };
+/** The distance between neighbours below which a sentence is said once. */
+const TIGHT_SPACING = 125;
 /** A line is split from `most` times the font's size on, or from `least` if it takes this `share` of a link. */
 const LINE = { least: 8, most: 17, share: 0.53, cutAt: 25 };
 /** The number of characters up to which a line counts as short. */
@@ -84,8 +84,8 @@ export function labelMessages(
     });
 }
 
-function isRoutine({ kind }: Message): boolean {
-  return kind === "heartbeat" || kind === "append_accepted";
+function isRoutine({ kind, isDoomed }: Message): boolean {
+  return !isDoomed && (kind === "heartbeat" || kind === "append_accepted");
 }
 
 /** Returns the sentences of the messages that a text is about, or of the few that are on a paused stage. */
@@ -96,10 +96,9 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
   const lit = messages.filter((message) => spotlight?.lights(message));
   const chosen = spotlight?.about.length || lit.length > 0 ? lit : few;
   const isPhone = layout.width < PHONE_WIDTH;
-  const isRoomy = layout.kind === "rows" ? !isPhone : layout.spacing >= SPACING.roomy;
   // On a phone, the gaps between machines are too narrow for a sentence.
   const isCramped = isPhone && layout.kind === "disk";
-  const mayRepeat = chosen.length <= FEW && layout.spacing >= SPACING.tight;
+  const mayRepeat = chosen.length <= FEW && layout.spacing >= TIGHT_SPACING;
   const speeches = new Map<Message, readonly string[]>();
   const spoken = new Set<string>();
   for (const message of chosen.toSorted((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)))) {
@@ -111,7 +110,7 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
     if (!speech || (isRoutine(message) && speech.asks === undefined && isOutshone)) {
       continue;
     }
-    const lines = (isRoomy && speech.roomy) || speech.lines;
+    const { lines } = speech;
     const fits =
       speeches.size < SPEECHES_MAX && (!isCramped || lettersIn(lines.join()) <= SHORT_LINE);
     if (fits && (mayRepeat || !spoken.has(`${from} ${lines}`))) {

@@ -22,7 +22,7 @@ const TAILED_MAX = 32;
 /** The greatest number of groups of dots that show their count. */
 const COUNTS_MAX = 12;
 
-type Style = Pick<Message, "isReply" | "isLost" | "isDuplicate" | "isHeld">;
+type Style = Pick<Message, "isReply" | "isLost" | "isDoomed" | "isDuplicate" | "isHeld">;
 
 /**
  * Draws each message's route behind the replicas: a line from the sender to a plate, a tail behind
@@ -159,7 +159,8 @@ export function drawPlate(
   const { theme } = brush;
   const { lines } = plate;
   const { x, y, w, h } = boxAround(plate);
-  const isHollow = style.isLost || style.isReply;
+  const isLost = style.isLost || style.isDoomed;
+  const isHollow = isLost || style.isReply;
   brush.box(x, y, w, h, Math.min(plate.r, CORNER_MAX));
   if (style.isDuplicate) {
     // A duplicated message has a second outline.
@@ -169,7 +170,7 @@ export function drawPlate(
   if (isHollow) {
     brush.stroke(paint.edge, 2);
   }
-  const ink = style.isLost ? paint.edge : isHollow ? theme.ink : paint.ink;
+  const ink = isLost ? paint.edge : isHollow ? theme.ink : paint.ink;
   brush.font("center", 700, size);
   for (const [place, line] of lines.entries()) {
     brush.text(line, plate.x, plate.y + (place - (lines.length - 1) / 2) * (size + 3), ink);
@@ -179,8 +180,9 @@ export function drawPlate(
   }
 }
 
-function paintOf({ theme }: Brush, { isLost, term = 0, from, to, kind }: Message): Paint {
-  if (isLost) {
+function paintOf({ theme }: Brush, message: Message): Paint {
+  const { isLost, isDoomed, term = 0, from, to, kind } = message;
+  if (isLost || isDoomed) {
     return theme.danger;
   }
   // A snapshot travels in the colour of its card.

@@ -1,0 +1,77 @@
+/** At each stop of a figure, the picture points at what the caption says, and everything has its room. */
+import speech from "../../../src/text/en/speech.json" with { type: "json" };
+import type { Action, StoryStep } from "../../pkg/raftarium.js";
+import { expect } from "../cluster.js";
+import { type Laboratory, test } from "../laboratory/model.js";
+import { drawStop, type Stop, stopOf, stopsOf } from "./stops.js";
+
+const LINK = { latency: { fixed: { us: 10_000 } } };
+
+const put = (key: string, value: string) => ({ request: { operation: { put: { key, value } } } });
+
+/** Returns the stops of a run in which R1 leads from 40 ms on. The times are in milliseconds. */
+function stopsIn(
+  lab: Laboratory,
+  timed: [number, ...Action[]][],
+  captions: Record<number, string>,
+): Stop[] {
+  const start: Action[] = [{ time_out: { replica: 1 } }, { mislead: { client: 1, replica: 1 } }];
+  const actions = [[10, ...start] as const, ...timed].flatMap(([ms, ...all]) =>
+    all.map((it) => ({ at_us: 1000 * ms, do: it })),
+  );
+  const story = Object.entries(captions).map(
+    ([ms, say]): StoryStep => ({ at_us: 1000 * Number(ms), say }),
+  );
+  const usual = { seed: 1, replicas: 3, network: LINK, client_network: LINK };
+  const settings = { candidates_catch_up: false, clients: { attempts_max: 1 } };
+  const stops = stopsOf(lab, JSON.stringify({ ...usual, ...settings, actions, story }));
+  return stops.slice(0, story.length);
+}
+
+function labelsOf(stop: Stop): string[] {
+  return drawStop(stop).plates.flatMap(({ lines }) => lines);
+}
+
+test("a caption marks the cells whose command it quotes, and no other word does", ({ lab }) => {
+  const get = { request: { operation: { get: { key: "x" } } } };
+  const captions = {
+    500: "R1 has x = 1.",
+    510: "看看x=12和ax = 1。",
+    520: "The no-op is entry 1. Who has x? Not x = 1.5.",
+    530: "“x?” is a get.",
+    540: "That was x = 12.",
+  };
+  const actions = [put("x", "1"), put("x", "12"), put("ax", "1"), get];
+  const stops = stopsIn(lab, [[100, ...actions]], captions);
+  const marked = [...stops, stopOf(lab)].map(({ look }) => look.marks?.cells(3));
+  expect(lab.controller.state.hasEnded).toBe(true);
+  expect(marked).toEqual([[2], [3, 4], [], [5], [3], [3]]);
+});
+
+test("“replaced” stays while its caption does, also after a seek", ({ lab }) => {
+  const timed: [number, ...Action[]][] = [
+    [90, { isolate: { replica: 1 } }, put("x", "1")],
+    [150, { time_out: { replica: 2 } }],
+    [300, { heal_all: {} }],
+  ];
+  const long =
+    "R1 has deleted the entry that it could not commit, and stores the leader's instead.";
+  const captions = { 290: "R1 is cut off.", 450: long, 460: "Time passes.", 470: "The end." };
+  const counts = stopsIn(lab, timed, captions).map(({ scene }) => scene.overwrites?.length);
+  expect(counts).toEqual([0, 1, 0, 0]);
+  lab.controller.pace.speed = 0.001;
+  lab.goTo(455_000);
+  expect(stopOf(lab).scene.overwrites).toMatchObject([{ replica: 1, first: 2 }]);
+});
+
+test("a lost message is called lost under the caption that follows it, and under no later one", ({
+  lab,
+}) => {
+  const timed: [number, ...Action[]][] = [
+    [100, put("x", "1"), { cut: { from: 1, to: 3, both: false } }],
+  ];
+  const captions = { 100: "You put.", 118: "A copy is lost.", 125: "R2 replies.", 126: "The end." };
+  const stops = stopsIn(lab, timed, captions).slice(0, 3);
+  const lost = stops.map((stop) => labelsOf(stop).includes(`✕ ${speech.lost_entries}`));
+  expect(lost).toEqual([false, true, false]);
+});
