@@ -2,12 +2,12 @@
 
 use raftarium_raft::flaw::Flaws;
 use raftarium_raft::{
-    CommitDecision, Decision, MatchDecision, ReplicaId, VoteDecision, VotePurpose,
+    CommitDecision, CorrectDecision, Decision, MatchDecision, ReplicaId, VoteDecision, VotePurpose,
 };
 use raftarium_sentence::{Text, ToText, sentence};
 
 use super::message::mismatch;
-use super::words::{caveat, role_name};
+use super::words::{broken, caveat, role_name};
 use super::{Explanation, vote};
 use crate::causality::{CausalGraph, Happening, HappeningId, Outcome, Trail, What};
 use crate::scenario::action::MessageId;
@@ -84,13 +84,46 @@ fn taken(
     let same_event = later
         .map_while(|id| graph.get(id).map(|it| (id, it)))
         .take_while(|(_, it)| it.event == happening.event);
-    let mut decisions = same_event.filter_map(|(other, it)| match it.what {
+    let decided = same_event.filter_map(|(other, it)| match it.what {
         What::Decided(decision) if graph.causes(other).any(|cause| cause == id) => Some(decision),
         _ => None,
     });
-    decisions
-        .find_map(|decision| outcome(happening.replica()?, &at, decision, flaws))
-        .unwrap_or_else(|| Explanation::new(sentence!(received, to, at)))
+    let decisions: Vec<Decision> = decided.collect();
+    let explanation = decisions.iter().enumerate().find_map(|(place, &decision)| {
+        let next = decisions.get(place + 1).copied();
+        broken_commit(to, &at, decision, next)
+            .or_else(|| outcome(happening.replica()?, &at, decision, flaws))
+    });
+    explanation.unwrap_or_else(|| Explanation::new(sentence!(received, to, at)))
+}
+
+/// Describes a commit that a flaw caused, for which the rule's reasons may be false. The `next` decision
+/// records such a flaw. Returns `None` for any other decision.
+fn broken_commit(
+    to: &Text,
+    at: &str,
+    decision: Decision,
+    next: Option<Decision>,
+) -> Option<Explanation> {
+    let Decision::Commit {
+        decision: CommitDecision::Advanced { to: index },
+    } = decision
+    else {
+        return None;
+    };
+    let Some(Decision::Broken {
+        flaw,
+        rightly: correct @ CorrectDecision::Commit(_),
+    }) = next
+    else {
+        return None;
+    };
+    Some(
+        Explanation::new(sentence!(received_broken_commit, to, at, index))
+            .by("§5.3, §5.4.2")
+            .broken(Some(broken(flaw, correct)))
+            .decided(decision),
+    )
 }
 
 /// Describes what a replica did with a message according to `decision`, and cites the rule. Returns `None`

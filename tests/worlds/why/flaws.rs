@@ -5,7 +5,7 @@ use raftarium::flaw::Flaw;
 use raftarium::raft::{CommitDecision, CorrectDecision, Decision, LogIndex, ReplicaId, Term};
 use raftarium::sim::causality::What;
 use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::why::Question;
+use raftarium::sim::why::{Question, Why};
 use raftarium::sim::{Timeline, World};
 
 use super::traced;
@@ -15,13 +15,17 @@ const OF_THE_STORE: [Flaw; 2] = [Flaw::AppliesRetries, Flaw::SnapshotWithoutSess
 
 const UNTIL_US: u64 = 8_000_000;
 
-fn broken_in(scenario: Scenario) -> Vec<(Flaw, CorrectDecision)> {
+fn played(scenario: Scenario) -> Timeline {
     let seed = scenario.seed.unwrap_or(1);
     let mut timeline = Timeline::new(scenario, seed);
     while timeline.due_at().is_some_and(|at_us| at_us <= UNTIL_US)
         && timeline.step().is_ok_and(|it| it.is_some())
     {}
-    let tracing = traced(&timeline, 0, UNTIL_US);
+    timeline
+}
+
+fn broken_in(scenario: Scenario) -> Vec<(Flaw, CorrectDecision)> {
+    let tracing = traced(&played(scenario), 0, UNTIL_US);
     let all = tracing.graph().iter();
     let broken = all.filter_map(|(_, it)| match it.what {
         What::Decided(Decision::Broken { flaw, rightly }) => Some((flaw, rightly)),
@@ -98,4 +102,44 @@ fn an_entry_of_an_older_term_that_is_committed_by_a_broken_rule_is_told_so() {
             }
     });
     assert!(told, "{:?}", detail.decisions);
+}
+
+/// Returns the answers about the messages that let a leader commit, in the first seconds of a scenario.
+fn answers_about_commits(scenario: Scenario) -> Vec<Why> {
+    let timeline = played(scenario);
+    let tracing = traced(&timeline, 0, UNTIL_US);
+    let graph = tracing.graph();
+    let answers = graph.iter().filter_map(|(_, it)| match &it.what {
+        What::Received { letter, .. } => {
+            let message = letter.message;
+            timeline.why(Question::Message { message }, Some(graph))
+        }
+        _ => None,
+    });
+    let commits = answers.filter(|why| {
+        matches!(
+            why.decision,
+            Some(Decision::Commit {
+                decision: CommitDecision::Advanced { .. }
+            })
+        )
+    });
+    commits.collect()
+}
+
+#[test]
+fn a_received_message_gives_the_rules_reasons_only_for_a_commit_that_kept_the_rule() {
+    let mut kept = 0;
+    for name in ["commits-older-term", "counts-learners"] {
+        let shipped = demonstrations().iter().find(|it| it.name == name);
+        let answers = answers_about_commits(shipped.expect("it ships").scenario());
+        assert!(answers.iter().any(|why| why.broken.is_some()), "{name}");
+        for why in answers {
+            let is_kept = why.broken.is_none();
+            assert_eq!(why.answer.contains("a majority"), is_kept, "{why:?}");
+            assert_eq!(why.answer.contains("'s term"), is_kept, "{why:?}");
+            kept += usize::from(is_kept);
+        }
+    }
+    assert!(kept > 0);
 }

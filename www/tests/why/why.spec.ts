@@ -2,9 +2,15 @@
 
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import words from "../../../src/text/en/decisions.json" with { type: "json" };
+import inspectorWords from "../../../src/text/en/inspector.json" with { type: "json" };
+import { say } from "../../src/base/text/say.js";
 import { strandedNote } from "../../src/cluster/controls/flaw.js";
+import { RaftInspector } from "../../src/cluster/panels/inspector/inspector.js";
 import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
+import { Trace } from "../../src/model/core/time/trace.js";
+import { rowText } from "../../src/model/core/time/trace-text.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage } from "../cluster.js";
@@ -59,6 +65,30 @@ test("under a broken rule its decision gets no clean bill", ({ lab }) => {
   const answer = answerAbout(lab, { kind: "replica", id: 1 }, /Why is entry 2 /);
   expect(answer).toContain("A rule is broken on purpose here (commits-older-term");
   expect(answer).toContain("§5.4.2");
+});
+
+test("a commit's reason is the whole rule, and is not claimed if a flaw broke that rule", ({
+  lab,
+}) => {
+  for (const [scenario, atUs, id, sentence] of [
+    ["replicated-put", 666_000, 3, words.commit_advanced_in_full],
+    ["commits-older-term", 864_000, 1, words.commit_by_broken_rule_in_full],
+  ] as const) {
+    lab.open(scenario, atUs);
+    lab.controller.inspect({ kind: "replica", id });
+    const inspector = lab.render(RaftInspector, { open: new Set([inspectorWords.decisions]) });
+    const run = lab.controller.session.world();
+    const trace = Trace.upTo(run, 0, atUs, lab.view.events);
+    trace?.advance(run, atUs);
+    const rows = trace
+      ? Array.from({ length: trace.count }, (_, row) => rowText(run, trace, row))
+      : [];
+    for (const text of [textIn(inspector), rows.join(" ")]) {
+      const reason = /Committed up to index 2[^(.]*/.exec(text)?.[0] ?? "";
+      expect(/majority.*term/.test(reason), reason).toBe(scenario === "replicated-put");
+      expect(text).toContain(say(sentence, { to: 2 }));
+    }
+  }
 });
 
 test("an entry of a deposed leader says why nobody will confirm it", async ({ page }) => {

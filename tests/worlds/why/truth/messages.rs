@@ -196,11 +196,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         first_own.is_none_or(|index| !facts.has_quorum_with_message(index))
     }),
     (
-        "commit all entries up to #, because a majority",
+        "commit all entries up to #, because a majority has stored that entry, and it is from @'s term",
         |facts, said| {
             let decision = CommitDecision::Advanced { to: said.index(0) };
+            let leader = facts.memory(said.replica(1));
             // A learner's answer can earn it a vote, and then its copy counts in the same step.
             facts.why.decision == Some(Decision::Commit { decision })
+                && leader.log().term_at(said.index(0)) == Some(leader.term())
                 && (facts.has_quorum_with_message(said.index(0))
                     || facts.has_quorum_in(&facts.membership_after_message(), said.index(0)))
         },

@@ -6,7 +6,6 @@ import { css, html, nothing, type PropertyValues } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { HappeningField } from "../../../pkg/raftarium.js";
-import { happeningText } from "../../base/text/events/happenings.js";
 import { sortNames, sortOf } from "../../base/text/events/sorts.js";
 import { flawsText } from "../../base/text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
@@ -15,6 +14,7 @@ import type { Frame } from "../../model/core/session.js";
 import { shownJournal } from "../../model/core/shown.js";
 import type { EventFilter } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
+import { rowText } from "../../model/core/time/trace-text.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
@@ -328,8 +328,7 @@ export class RaftEventList extends Part {
     if (known !== undefined) {
       return known;
     }
-    const detail = trace.detail(run, row);
-    const text = detail ? happeningText(detail, run.scenario.rules) : "";
+    const text = rowText(run, trace, row);
     if (this.#sentences.size > 2 * SEARCHED_MAX) {
       this.#sentences.clear();
     }

@@ -5,10 +5,10 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/spacetime.json" with { type: "json" };
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
-import { happeningText } from "../../base/text/events/happenings.js";
 import { count, seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import type { Trace } from "../../model/core/time/trace.js";
+import { rowText } from "../../model/core/time/trace-text.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 
 /**
@@ -39,8 +39,7 @@ export interface Described {
 
 /** Returns the sentence that describes an event. */
 export function textOf({ run, trace }: Described, row: number): string {
-  const detail = run && trace.detail(run, row);
-  return detail ? happeningText(detail, run?.scenario.rules) : "";
+  return run ? rowText(run, trace, row) : "";
 }
 
 /** Renders an event with its causes and effects. */

@@ -24,10 +24,25 @@ import { bytesText, replicaName, sentence } from "../names.js";
 import { counted, joined, say } from "../say.js";
 
 /**
- * Returns a decision as a sentence that does not name the deciding replica. With `byLength`, that
- * replica votes by the lengths of the logs alone.
+ * Returns a decision as a sentence that does not name the deciding replica. `next` is that replica's
+ * next decision, which records the flaw if one caused a commit. With `byLength`, the replica votes by
+ * the lengths of the logs alone.
  */
-export function decisionText(decision: Decision, byLength = false): string {
+export function decisionText(
+  decision: Decision,
+  next: Decision | undefined,
+  byLength = false,
+): string {
+  // The rule's reasons may be false for such a commit.
+  if (
+    "commit" in decision &&
+    "advanced" in decision.commit.decision &&
+    next &&
+    "broken" in next &&
+    "commit" in next.broken.rightly
+  ) {
+    return say(words.commit_by_broken_rule_in_full, { to: decision.commit.decision.advanced.to });
+  }
   if (
     byLength &&
     typeof decision === "object" &&

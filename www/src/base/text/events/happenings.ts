@@ -2,7 +2,14 @@
 import words from "../../../../../src/text/en/happenings.json" with { type: "json" };
 import messages from "../../../../../src/text/en/messages.json" with { type: "json" };
 import notices from "../../../../../src/text/en/notices.json" with { type: "json" };
-import type { Happening, MessageSummary, Outcome, Place, What } from "../../../../pkg/raftarium.js";
+import type {
+  Decision,
+  Happening,
+  MessageSummary,
+  Outcome,
+  Place,
+  What,
+} from "../../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { comparesLengths, type Rules } from "../../wasm/rules.js";
@@ -24,11 +31,22 @@ import { decisionText } from "./decisions.js";
 import { endpointName, lossCauses, noticeText } from "./notices.js";
 import { refusalText } from "./refusals.js";
 
-/** Returns an event as a sentence that names where it occurred. */
-export function happeningText({ place, what, at_us, event }: Happening, rules?: Rules): string {
+/**
+ * Returns an event as a sentence that names where it occurred. The sentence of a decision depends on
+ * the `next` event of the graph.
+ */
+export function happeningText(
+  { place, what, at_us, event }: Happening,
+  rules?: Rules,
+  next?: What,
+): string {
   const byLength =
     typeof place === "object" && "replica" in place && comparesLengths(rules, place.replica);
-  const text = match<What, string>(what, SENTENCES(place, { at_us, event }, byLength));
+  const nextDecision = typeof next === "object" && "decided" in next ? next.decided : undefined;
+  const text = match<What, string>(
+    what,
+    SENTENCES(place, { at_us, event }, nextDecision, byLength),
+  );
   return sentenceCase(text);
 }
 
@@ -46,6 +64,7 @@ export function placeName(place: Place): string {
 const SENTENCES = (
   place: Place,
   when: { at_us: number; event: number },
+  nextDecision: Decision | undefined,
   byLength: boolean,
 ): Cases<What, string> => {
   const who = placeName(place);
@@ -79,7 +98,7 @@ const SENTENCES = (
     resumed: () => say(words.resumed, { who }),
     timed_out: ({ role }) =>
       role === "leader" ? say(words.heartbeat_due, { who }) : say(words.timed_out, { who }),
-    decided: (decision) => labelled(who, decisionText(decision, byLength)),
+    decided: (decision) => labelled(who, decisionText(decision, nextDecision, byLength)),
     became: ({ role: kind, term, before }) => {
       if (kind === "leader") {
         return term === before

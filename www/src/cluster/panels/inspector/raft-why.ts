@@ -7,13 +7,13 @@ import { css, html, nothing } from "lit";
 import words from "../../../../../src/text/en/inspector.json" with { type: "json" };
 import type { Explanation, Question, Trail } from "../../../../pkg/raftarium.js";
 import { HappeningField } from "../../../../pkg/raftarium.js";
-import { happeningText } from "../../../base/text/events/happenings.js";
 import { seconds } from "../../../base/text/names.js";
 import { say, worded } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
 import type { Frame } from "../../../model/core/session.js";
 import type { State } from "../../../model/core/state.js";
 import { Trace } from "../../../model/core/time/trace.js";
+import { rowText } from "../../../model/core/time/trace-text.js";
 import { Part } from "../../ui/part.js";
 import { momentStyle } from "../../ui/styles/moments.css.js";
 import { panel } from "../../ui/styles/panel.css.js";
@@ -280,7 +280,7 @@ export class RaftWhy extends Part {
           return happening
             ? html`<li>
                 <button class="cause" title=${words.go_to_this_moment} @click=${() => this.#goTo(trace, each)}>
-                  <span class="muted">${seconds(happening.at_us)}</span> ${happeningText(happening, run.scenario.rules)}
+                  <span class="muted">${seconds(happening.at_us)}</span> ${rowText(run, trace, each)}
                 </button>
               </li>`
             : nothing;

@@ -237,11 +237,11 @@ function decisions({ decisions }: ReplicaDetail, byLength: boolean) {
   return html`
     <ul class="decisions">
       ${decisions
-        .toReversed()
         .map(
-          ({ at_us, decision }) =>
-            html`<li class=${isBroken(decision) ? "broken" : ""}><span>${seconds(at_us)}</span> ${decisionText(decision, byLength)}</li>`,
-        )}
+          ({ at_us, decision }, place) =>
+            html`<li class=${isBroken(decision) ? "broken" : ""}><span>${seconds(at_us)}</span> ${decisionText(decision, decisions[place + 1]?.decision, byLength)}</li>`,
+        )
+        .toReversed()}
     </ul>
   `;
 }
