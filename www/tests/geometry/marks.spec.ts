@@ -104,7 +104,7 @@ test("a disk that turns slow after a vote says so at its next write", () => {
   world.free();
 });
 
-test("an empty log outlines only the place of entry 1", () => {
+test("an empty log outlines each column, also where the other logs are folded", () => {
   const world = started({ replicas: 3 });
   world.apply({ isolate: { replica: 3 } });
   const outlines = [2, 100].map((puts) => {
@@ -116,12 +116,10 @@ test("an empty log outlines only the place of entry 1", () => {
     const { inks, grid } = draw("empty log", STAGE, ARRANGEMENTS.ring, scene);
     const { strip = { x: 0, y: 0, w: 0, h: 0 }, columns = [] } = grid?.rowOf(3) ?? {};
     const shapes = inks.filter(({ mark }) => mark.kind === "shape" && !mark.fill);
-    return columns
-      .filter(({ x, w }) =>
-        shapes.some(({ box }) => box.w < strip.w && isIn(middleOf({ ...strip, x, w }), box)),
-      )
-      .map(({ index }) => index);
+    return columns.map(({ x, w }) =>
+      shapes.some(({ box }) => box.w <= w && isIn(middleOf({ ...strip, x, w }), box)),
+    );
   });
   world.free();
-  expect(outlines).toEqual([[1], []]);
+  expect(outlines.map((row) => [...new Set(row)])).toEqual([[true], [true]]);
 });

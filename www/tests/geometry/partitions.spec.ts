@@ -108,7 +108,7 @@ function colourAt({ inks }: Drawn, x: number, y: number): string | undefined {
 /** Returns a fault for each disc from which no outline of its side's colour is in sight. */
 function unoutlined(drawn: Drawn, colourOf: (id: number) => string): string[] {
   const { kind, replicas, width } = drawn.layout;
-  // The rays begin beyond the timers, which have the same colours.
+  // The rays begin beyond the timers, which may have the same colour.
   const raysOf = ({ x, y, r }: Disc) =>
     kind === "rows"
       ? Array.from({ length: REACH.outline }, (_, step) => [width - step - 0.5, y] as const)

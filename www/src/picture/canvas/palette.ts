@@ -27,6 +27,8 @@ export interface Paint {
   readonly fill: string;
   /** An outline colour that contrasts with the background. */
   readonly edge: string;
+  /** A line colour that contrasts with the background as much as text does. */
+  readonly strong: string;
   /** An outline colour that also contrasts with the fill, for overlapping areas. */
   readonly rim: string;
   /** The colour of text and symbols drawn on the fill. */
@@ -162,6 +164,7 @@ function themeOf(
     return {
       fill: toCss(colour),
       edge: toCss(edge),
+      strong: toCss(standOut(colour, ground, ink, TEXT_CONTRAST)),
       rim: toCss(visible ? mix(colour, inkOn(colour), 0.5) : edge),
       ink: toCss(inkOn(colour)),
       tint: toCss(mix(surface, colour, 0.16)),

@@ -60,7 +60,7 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   const { x, y, w, h } = box;
   const { state, command } = cell;
   const paint = termPaint(brush.theme, cell.term ?? 0);
-  const corner = Math.min(10, h / 6, w / 5);
+  const corner = cornerOf(box);
   const ink = state === "committed" ? paint.ink : brush.theme[state === "struck" ? "muted" : "ink"];
   if (state === "committed") {
     brush.box(x, y, w, h, corner).fill(paint.fill);
@@ -106,6 +106,10 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   if (cell.isSkipped) {
     drawSkipMark(brush, box, ink);
   }
+}
+
+export function cornerOf({ w, h }: Pick<Rect, "w" | "h">): number {
+  return Math.min(10, h / 6, w / 5);
 }
 
 /** Strikes out the command of an entry that the store has skipped. */

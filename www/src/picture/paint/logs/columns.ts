@@ -3,7 +3,7 @@
  * columns do: older entries shrink to their terms, and only then are entries folded away.
  */
 
-import { clamp, type LogsPlan } from "../layout.js";
+import { clamp, type LogsPlan, type Rect } from "../layout.js";
 import type { LogWindow } from "../look.js";
 import { STACKED_HEIGHT, TERM_PADDING } from "./cells.js";
 import type { Pane } from "./window.js";
@@ -103,6 +103,22 @@ export function planColumns(
     last,
     (index) => isZoomed || worded.includes(index),
   );
+}
+
+/** Returns the columns for later entries, as many as fit into the rest of a row's strip. */
+export function spareColumns(columns: readonly Column[], strip: Rect): Column[] {
+  const last = columns.at(-1);
+  const firstPitch = Math.floor(Math.min(strip.w / COLUMNS_MIN, WORDED.widest * strip.h));
+  const w = last?.w ?? firstPitch - gapOf(firstPitch);
+  const gap = gapOf(w + gapOf(w));
+  const left = last ? last.x + w + gap : strip.x;
+  const count = w > 0 ? Math.floor((strip.x + strip.w + gap - left) / (w + gap)) : 0;
+  return Array.from({ length: count }, (_, at) => ({
+    index: (last?.index ?? 0) + at + 1,
+    x: left + at * (w + gap),
+    w,
+    isWorded: false,
+  }));
 }
 
 /** Gives every index a column, and as many as possible their commands. */

@@ -16,6 +16,7 @@ import type { LogsPlan, Rect } from "../layout.js";
 import { drawStoreBox, lastUsedLines, storeLines } from "../world/store-box.js";
 import {
   cellOf,
+  cornerOf,
   drawAppliedMark,
   drawCell,
   drawCovered,
@@ -25,6 +26,7 @@ import {
   drawSnapshot,
   type TermStyle,
 } from "./cells.js";
+import { spareColumns } from "./columns.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";
 import { drawRowLabel, rowLabel } from "./row-label.js";
 import type { RowMark } from "./row-shortfall.js";
@@ -32,8 +34,6 @@ import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
 
 /** The height of a mark below a cell. */
 const MARK_HEIGHT = 7;
-/** The ratio of an empty log's first cell to its height, until another log has an entry. */
-const SLOT_ASPECT = 2.5;
 
 type OwnRow = ReturnType<typeof ownRow>;
 
@@ -86,7 +86,9 @@ export function ownRow(
     card: replica.snapshot,
     ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
-    isEmpty: replica.log?.last === 0,
+    /** The index after which cells are empty, unless the log is unknown. */
+    last: replica.log?.last,
+    isFolded: folds.length > 0,
     termStyle,
     store: storeBox && {
       box: storeBox,
@@ -106,7 +108,7 @@ export function drawOwnRow(
   content: OwnRow,
   mark?: RowMark,
 ): void {
-  const { danger, muted, line } = brush.theme;
+  const { danger, muted } = brush.theme;
   const { strip } = row;
   const middle = strip.y + strip.h / 2;
   drawRowLabel(brush, plan, row, content.label, mark);
@@ -122,14 +124,6 @@ export function drawOwnRow(
       .font("center", 700, 13)
       .text(words.unreadable, strip.x + strip.w / 2, middle, danger.edge);
     return;
-  }
-  if (content.isEmpty) {
-    // The outline of the first cell shows where entries will go.
-    const w = Math.min(SLOT_ASPECT * strip.h, strip.w / 3);
-    const slot = row.columns.length === 0 ? { ...strip, w } : boxOf(row, 1);
-    if (slot) {
-      brush.box(slot.x + 0.5, slot.y + 0.5, slot.w - 1, slot.h - 1, slot.h / 6).stroke(line);
-    }
   }
   const snapshot = boxOf(row, 1, content.replaced);
   let end = strip.x;
@@ -161,8 +155,20 @@ export function drawOwnRow(
     .firstFitting(content.ending, strip.x + strip.w - end - 4);
   if (ending) {
     brush.text(ending, end + 4, middle, muted);
+  } else {
+    drawEmptyCells(brush, row, content);
   }
   drawMarks(brush, row, content);
+}
+
+/** Outlines the places after the end of a log, which show where entries will go. */
+function drawEmptyCells(brush: Brush, { columns, strip }: GridRow, content: OwnRow): void {
+  const { last = Number.POSITIVE_INFINITY, isFolded } = content;
+  const places = isFolded ? columns : [...columns, ...spareColumns(columns, strip)];
+  for (const { x, w } of places.filter(({ index }) => index > last)) {
+    const corner = cornerOf({ w, h: strip.h });
+    brush.box(x + 0.5, strip.y + 0.5, w - 1, strip.h - 1, corner).stroke(brush.theme.line);
+  }
 }
 
 /** Draws the marks. They must stay inside the row's box, because only that box is cleared. */

@@ -9,14 +9,14 @@ import { type Disc, NAMED_INSIDE } from "../layout.js";
 const SOON = 0.25;
 
 /** Draws the part of the election timer that is `left`, as an arc that shrinks towards twelve o'clock. */
-export function drawTimer(brush: Brush, { x, y, r }: Disc, left: number | undefined) {
-  const { theme } = brush;
+export function drawTimer(brush: Brush, { x, y, r }: Disc, left: number | undefined, term: Paint) {
   if (left === undefined) {
     return;
   }
-  const colour = left < SOON ? theme.danger.edge : theme.muted;
+  const colour = left < SOON ? brush.theme.danger.edge : term.strong;
   if (r >= NAMED_INSIDE) {
-    brush.circle(x, y, r + 4, left).stroke(colour, 3);
+    // Some terms have a colour near red, so the warning is broader too.
+    brush.circle(x, y, r + 4, left).stroke(colour, left < SOON ? 4.5 : 3);
   } else {
     // Small replicas are many, and a thin line is far cheaper to draw than a broad one.
     brush.circle(x, y, r + 3, left).stroke(colour, left < SOON ? 2.5 : 1);

@@ -70,7 +70,7 @@ export function drawReplicas(brush: Brush, picture: Picture, covered: readonly n
     const isFaint = replica.status === "crashed" || replica.standing === "outsider";
     const paint = isFaint || isGrey ? theme.plain : termPaint(theme, replica.term ?? 0);
     const ink = isFaint ? theme.muted : replica.role === "leader" ? paint.ink : theme.ink;
-    drawTimer(brush, seat, replica.timer);
+    drawTimer(brush, seat, replica.timer, paint);
     drawDisc(brush, seat, replica, paint);
     if (isLabelledOutside(seat, layout) && !look.hidesTerms) {
       drawSmallName(brush, seat, replica, ink);
