@@ -1,4 +1,4 @@
-// Shows the manual's text without mdBook and the program that draws its figures, which `serve` does not compile.
+// Shows the manual without mdBook and the program, which `serve` does not compile. The light script draws the figures.
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,10 +19,19 @@ const STYLE = `
   th, td { padding: 0.25rem 0.6rem; border: 1px solid #8886; }
   img { max-width: 100%; }`;
 
-/** Returns the page with a name such as `glossary.html`, or undefined if the manual has none. */
-export function manualPage(/** @type {string} */ name) {
+/**
+ * Returns the page with a name such as `glossary.html`, or undefined if the manual has none.
+ *
+ * @param {string} name
+ * @param {(file: string) => boolean} isBuilt True if the site has a file, such as `raftarium.js`.
+ */
+export function manualPage(name, isBuilt) {
   const source = name === "index.html" ? FIRST_CHAPTER : name.replace(/\.html$/, ".md");
   if (!existsSync(join(MANUAL, source))) return undefined;
+  // A browser does not show the answer to a failed download, which says how to build the file.
+  const text = chapter(source).replaceAll(/<a href="\.\.\/([^"]+)" download>/g, (link, file) =>
+    isBuilt(file) ? link : `<a href="../${file}">`,
+  );
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -31,11 +40,13 @@ export function manualPage(/** @type {string} */ name) {
 <link rel="icon" href="data:,">
 <title>Raftarium's manual</title>
 <style>${STYLE}</style>
+<script type="module" src="/@vite/client"></script>
+<script type="module" src="/src/app/embed/light.ts"></script>
 <header>
-  <p>This is the text of <a href="/">Raftarium</a>'s manual. <code>cargo xtask build</code> adds the live figures.</p>
+  <p>This is a preview of <a href="/">Raftarium</a>'s manual. <code>cargo xtask build</code> adds the search and the downloads.</p>
   <details><summary>Contents</summary><nav>${new Marked({ walkTokens }).parse(read("SUMMARY.md"))}</nav></details>
 </header>
-<main>${chapter(source)}</main>
+<main>${text}</main>
 </html>`;
 }
 
@@ -54,7 +65,7 @@ function chapter(/** @type {string} */ source) {
       return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>`;
     },
   };
-  return new Marked({ walkTokens, renderer }).parse(text);
+  return new Marked({ walkTokens, renderer }).parse(text, { async: false });
 }
 
 /** Lets the links between chapters lead to their pages. */

@@ -54,7 +54,7 @@ export function restOfSite(builtSite = BUILT_SITE) {
 /** Returns a file of the built site, or else the manual's source, or else the reason why there is neither. */
 export function answer(/** @type {string} */ address, /** @type {string} */ builtSite) {
   const path = address.replace(/\/$/, "/index.html");
-  const body = contents(join(builtSite, path)) ?? fromManual(path);
+  const body = contents(join(builtSite, path)) ?? fromManual(path, builtSite);
   if (body !== undefined) {
     return { status: 200, type: TYPES[extname(path)] ?? "application/octet-stream", body };
   }
@@ -64,10 +64,11 @@ export function answer(/** @type {string} */ address, /** @type {string} */ buil
   return { status: 404, type: TYPES[".txt"], body: `${reason}\n` };
 }
 
-function fromManual(/** @type {string} */ path) {
+function fromManual(/** @type {string} */ path, /** @type {string} */ builtSite) {
   if (!path.startsWith("/docs/")) return undefined;
   const name = path.slice("/docs/".length);
-  return name.endsWith(".html") ? manualPage(name) : contents(join(MANUAL, name));
+  const isBuilt = (/** @type {string} */ file) => isFile(join(builtSite, file));
+  return name.endsWith(".html") ? manualPage(name, isBuilt) : contents(join(MANUAL, name));
 }
 
 function contents(/** @type {string} */ file) {

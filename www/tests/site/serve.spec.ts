@@ -39,3 +39,13 @@ test("a built book takes the place of the manual's text", () => {
   writeFileSync(`${site}/docs/index.html`, "the book");
   expect(String(answer("/docs/", site).body)).toBe("the book");
 });
+
+test("only a link to a built file downloads it, so that the others show the hint", () => {
+  const site = test.info().outputPath("dist");
+  mkdirSync(site, { recursive: true });
+  writeFileSync(`${site}/raftarium.js`, "the script");
+  const page = String(answer("/docs/install.html", site).body);
+  const downloads = [...page.matchAll(/href="([^"]+)" download/g)].map(([, address]) => address);
+  expect(new Set(downloads)).toEqual(new Set(["../raftarium.js"]));
+  expect(page).toContain('href="../raftarium.tgz"');
+});
