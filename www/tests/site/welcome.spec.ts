@@ -3,7 +3,7 @@ import { call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js"
 import { boxOf } from "../looks.js";
 
 for (const [width, height, name] of [
-  [1366, 768, "Crash R2"],
+  [1024, 768, "Crash R2"],
   [740, 360, "Cut off R2"],
   [360, 740, "Put"],
   [360, 600, "Put"],
@@ -62,3 +62,40 @@ test("after the welcome and the note on the translation have left, “Learn” o
   await expect(page).toHaveURL(/#learn\.lesson-1$/);
   await expect(page.locator(".translation-note")).toBeVisible();
 });
+
+for (const address of ["", "?lang=zh-Hans"]) {
+  test(`in a wide window at “./${address}”, the welcome is between the toolbar's buttons`, async ({
+    page,
+  }) => {
+    const cluster = await openAsVisitor(page, address);
+    for (const [width, height] of [
+      [1280, 600],
+      [1280, 800],
+      [1366, 768],
+      [1440, 900],
+      [1920, 1080],
+      [2560, 1600],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await laidOut(cluster);
+      const left = await boxOf(cluster.locator(".top .again"));
+      const right = await boxOf(cluster.locator(".top raft-view-menu"));
+      const sentence = await boxOf(cluster.locator(".top .line"));
+      const top = (await boxOf(cluster)).y;
+      for (const part of [".welcome", ".welcome span", ".welcome a"]) {
+        const box = await boxOf(page.locator(part));
+        const gaps = [
+          box.x - left.x - left.width,
+          right.x - box.x - box.width,
+          box.y - top,
+          sentence.y - box.y - box.height,
+        ];
+        expect(Math.min(...gaps), `${part}, ${width}×${height}: ${gaps}`).toBeGreaterThan(-0.5);
+      }
+    }
+    const before = await boxOf(cluster.locator("raft-stage"));
+    await page.locator(".welcome").evaluate((welcome) => welcome.remove());
+    await laidOut(cluster);
+    expect(await boxOf(cluster.locator("raft-stage"))).toEqual(before);
+  });
+}
