@@ -77,8 +77,10 @@ export function markSection(section: Section): void {
     document.body.classList.remove("first-visit");
   }
   markLanguage();
+  // The editor is one of the tools under “For teachers”.
+  const current = section === "story" ? "#teachers" : `#${section}`;
   for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
-    if (link.hash === `#${section}`) {
+    if (link.hash === current) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");

@@ -48,6 +48,12 @@ test(
 
       await page.getByRole("link", { name: "Manual" }).click();
       await expect(page.getByRole("heading", { name: "Start here" })).toBeVisible();
+      await page.goBack();
+      await page.getByRole("link", { name: "Gallery" }).click();
+      const figure = page.locator("raft-cluster").first();
+      await figure.scrollIntoViewIfNeeded();
+      await figure.getByRole("button", { name: "Play", exact: true }).click();
+      await expect(figure.getByRole("button", { name: "Pause" })).toBeVisible();
       const status = async (path: string) => (await fetch(new URL(path, page.url()))).status;
       expect(await status("/player.html")).toBe(200);
       expect(await status("/no-such-page")).toBe(404);

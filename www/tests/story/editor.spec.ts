@@ -38,7 +38,9 @@ test("the editor marks the step and the mistake, and keeps the draft @journey", 
   page,
 }) => {
   await page.goto("./");
+  await page.getByRole("link", { name: "For teachers" }).click();
   await page.getByRole("link", { name: "Write a story" }).click();
+  await expect(page.locator("header [aria-current]")).toHaveText("For teachers");
   await expect(page.locator("[label=Stories] option")).toHaveCount(readdirSync(EXAMPLES).length);
   await field(page).fill(`${STORY}\nB wins`);
   await expect(page.locator(".lines .wrong")).toHaveText("B wins");
@@ -88,8 +90,13 @@ test("the editor keeps its picture during a line, and completes the line only wh
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto("./#story");
-  await expect(page.getByRole("link", { name: "Write a story" })).toBeInViewport({ ratio: 1 });
+  await page.goto("./");
+  await expect(page.getByRole("link", { name: "Gallery" })).toBeInViewport({ ratio: 1 });
+  await page.getByLabel("Settings of the page").click();
+  await page.getByRole("link", { name: "For teachers" }).click();
+  const first = page.locator("raft-teachers").getByRole("link").first();
+  await expect(first).toHaveAttribute("href", "docs/cluster.html");
+  await page.getByRole("link", { name: "Write a story" }).click();
   await field(page).fill(`${STORY}\n`);
   await expect(page.locator(".result .current")).toContainText("down");
   const { keyboard } = page;

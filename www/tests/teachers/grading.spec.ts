@@ -190,7 +190,7 @@ test("each link to the manual leads to a page, and not to the redirect of a remo
   page,
 }) => {
   await page.goto("./#teachers");
-  const links = page.locator("raft-teachers .manual a");
+  const links = page.locator('raft-teachers a[href^="docs/"]');
   await expect(links.first()).toBeVisible();
   const targets = await links.evaluateAll((all) => all.map((link) => link.getAttribute("href")));
   const sourceOf = (href: string | null) =>

@@ -75,6 +75,7 @@ export class RaftTeachers extends anyLanguage(LitElement) {
       html`<a href=${href} aria-current=${href === this.room ? "page" : nothing}>${label}</a>`;
     return html`<div class="page">
       <h2>${words.title}</h2>
+      ${manual("cluster", words.embedding)}
       <nav aria-label=${words.rooms}>${Object.entries(ROOMS).map(link)}<a href="#story">${words.room_story}</a><a href="#course">${words.room_course}</a></nav>
       <raft-grading ?hidden=${this.room !== "#teachers"}></raft-grading>
       ${this.room === "#teachers.ready" ? html`<raft-ready @raft-grade=${this.#gradeReady}></raft-ready>` : nothing}
@@ -111,7 +112,6 @@ function exerciseSteps() {
 function manualLinks() {
   const links = [
     manual("teachers", words.manual_teaching),
-    manual("cluster", words.manual_embedding),
     manual("grading#a-study-in-an-hour", words.manual_study),
   ];
   return links.includes(nothing)

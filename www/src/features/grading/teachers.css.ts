@@ -119,6 +119,10 @@ export const frame = css`
     line-height: 1.3;
     letter-spacing: -0.02em;
   }
+  h2 + a {
+    display: inline-block;
+    margin-block: 0.5rem;
+  }
   nav {
     display: flex;
     flex-wrap: wrap;
