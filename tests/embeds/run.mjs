@@ -32,6 +32,7 @@ import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
 import { serve } from "./serve.mjs";
 import { findsLateSteps, presents, prints } from "./slides.mjs";
+import { checkSolutions } from "./solutions.mjs";
 import { checkStore, checkStoreInBrowser } from "./store.mjs";
 import { showsTable } from "./tables.mjs";
 import { typesIntoForm } from "./typing.mjs";
@@ -97,6 +98,7 @@ const SYSTEMS = {
       useEverything(frameOf(page)),
     async more(browser, address, site) {
       checkLicences(shipped);
+      checkSolutions(shipped);
       await answersMessages(browser, address);
       await usesLanguageFile(browser, site);
       await firstOfTwoWins(browser, address, site);
