@@ -159,7 +159,7 @@ const SYSTEMS = {
     pages: ["docs/ten-minutes.html"],
     files: ["docs/cluster.html"],
     async more(browser, address) {
-      await showsFourMoments(browser, address);
+      await showsFiveFigures(browser, address);
       await hasBuiltFigures(browser, address);
     },
   },
@@ -639,7 +639,7 @@ async function tellsWhatItTold(browser, address) {
   await page.close();
 }
 
-async function showsFourMoments(browser, address) {
+async function showsFiveFigures(browser, address) {
   const where = `${address}docs/ten-minutes.html`;
   const page = await browser.newPage({ viewport: { width: 360, height: 740 } });
   await page.goto(where);
@@ -664,17 +664,18 @@ async function showsFourMoments(browser, address) {
   assert.deepEqual(
     shown.map(({ playing, at_us, leader }) => ({ playing, at_us, leader })),
     [
-      { playing: false, at_us: 120_000, leader: undefined },
+      { playing: false, at_us: 0, leader: undefined },
       { playing: false, at_us: 300_000, leader: 3 },
       { playing: false, at_us: 0, leader: undefined },
-      { playing: false, at_us: 760_000, leader: undefined },
+      { playing: false, at_us: 0, leader: undefined },
+      { playing: false, at_us: 0, leader: undefined },
     ],
   );
-  assert.deepEqual(shown[3].logs, ["11", "1", "1", "1", "12"]);
+  assert.deepEqual(shown[1].logs, ["1", "1", "1", "1", "1"]);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= 360), "360 pixels");
   // The fallback text is shown in print and without scripts.
   await page.emulateMedia({ media: "print" });
-  await page.getByText("log ends in an entry of term 1").waitFor({ state: "visible" });
+  await page.getByText("a client is about to send it a command").waitFor({ state: "visible" });
   await page.close();
   const still = await browser.newPage({ javaScriptEnabled: false });
   await still.goto(where);

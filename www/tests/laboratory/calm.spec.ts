@@ -235,7 +235,7 @@ test("scenarios are found by their words", async ({ sharedPage: page }) => {
   // The title of this scenario does not say what it is about.
   await field.fill("LEASE clock");
   await expect(scenarios.and(list.locator("[value=stale-lease]"))).toBeVisible();
-  await expect(list.locator("[value=split-vote]")).toHaveCount(0);
+  await expect(list.locator("[value=tied-vote]")).toHaveCount(0);
   await field.fill("prevote");
   await expect(list.locator("[value=pre-vote]")).toBeVisible();
   await expect(list.locator("[value=pre-vote]")).toHaveText("Rejoining with pre-vote");
@@ -257,7 +257,8 @@ test("the search offers a demonstration of each basic feature first", async ({
   for (const [name, queries] of Object.entries({
     "replicated-put": ["put", "get", "redirect", "redirects", "agreement"],
     quorum: ["commit", "quorum", "lost-majority"],
-    "first-election": ["election", "elections"],
+    election: ["election", "elections"],
+    "tied-vote": ["split vote"],
     retry: ["retry", "retries", "exactly once", "lost-answer", "An answer is lost"],
     partition: ["split brain", "stale leader", "minority-partition"],
     snapshot: ["compaction", "snapshot-catch-up"],

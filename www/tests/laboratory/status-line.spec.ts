@@ -17,7 +17,7 @@ test("after a stop the next scenario plays; one that is paused says so", async (
 
   await page.keyboard.press("Escape");
   await cluster.getByRole("button", { name: "Pause" }).click();
-  await pickScenario(cluster, "split-vote");
+  await pickScenario(cluster, "tied-vote");
   const atStart = cluster.getByText("Paused at the start: press Play.");
   await expect(atStart).toBeVisible();
   await call(cluster, (element) => element.step());

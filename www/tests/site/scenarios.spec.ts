@@ -52,7 +52,7 @@ test("the menu leads with the gallery's figures, and has every successor", ({ la
   const offered = chaptersOf(shipped).flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
   // Each figure is followed by its tag to copy.
   expect(tags.map(([, name]) => name)).toEqual(
-    offered.slice(0, 17).flatMap((name) => [name, name]),
+    offered.slice(0, 19).flatMap((name) => [name, name]),
   );
   // “Next scenario” would circle at a name that is offered twice.
   expect(new Set(offered).size).toBe(offered.length);

@@ -10,11 +10,20 @@ interface Topic {
 
 /** The figures of the manual's gallery, in the order of a chapter on Raft. */
 const mainTopics = (): readonly Topic[] => [
-  { title: words.leader_election, names: ["first-election", "two-candidates", "split-vote"] },
+  { title: words.leader_election, names: ["election", "two-candidates", "tied-vote"] },
   { title: words.log_replication, names: ["replicated-put", "quorum", "log-repair", "batching"] },
   {
     title: words.failures_and_safety,
-    names: ["failover", "partition", "refused-vote", "unfinished-put", "figure-8", "persistence"],
+    names: [
+      "failover",
+      "partition",
+      "shorter-log",
+      "refused-vote",
+      "unfinished-put",
+      "overwritten-entry",
+      "protected-entry",
+      "persistence",
+    ],
   },
   {
     title: words.clients_snapshots_members,
@@ -25,11 +34,17 @@ const mainTopics = (): readonly Topic[] => [
 const furtherTopics = (): readonly Topic[] => [
   {
     title: words.when_something_fails,
-    names: ["majority-partition", "lossy-network", "slow-disk", "disruptive-clock"],
+    names: ["figure-8", "majority-partition", "lossy-network", "slow-disk", "disruptive-clock"],
   },
   {
     title: words.elections,
-    names: ["one-way-cut", "deaf-leader", "leadership-transfer", "remove-the-leader"],
+    names: [
+      "first-election",
+      "one-way-cut",
+      "deaf-leader",
+      "leadership-transfer",
+      "remove-the-leader",
+    ],
   },
   {
     title: words.elections_that_disturb_nobody,
@@ -93,6 +108,7 @@ export const SUCCESSORS: ReadonlyMap<unknown, string> = new Map([
   ["power-cut", "persistence"],
   ["read-index", "safe-read"],
   ["snapshot-catch-up", "snapshot"],
+  ["split-vote", "tied-vote"],
 ]);
 
 /** The parts of the menu: the gallery's figures, the other correct clusters, and the planted flaws. */

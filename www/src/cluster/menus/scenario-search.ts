@@ -9,7 +9,7 @@ import { scenarioLabel } from "./scenario-label.js";
 /** The features and their usual names, by the scenario that demonstrates them. Its narration may use plainer words. */
 const features = (): Readonly<Record<string, string>> => ({
   "replicated-put": words.features_of_put,
-  "first-election": words.features_of_election,
+  election: words.features_of_election,
   quorum: words.features_of_quorum,
   partition: words.features_of_partition,
   retry: words.features_of_retry,
