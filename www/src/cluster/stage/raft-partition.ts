@@ -62,13 +62,10 @@ export class RaftPartition extends Part {
     return splitting || selected.length > 0;
   }
 
-  /**
-   * Renders again only if the selection, the partition mode or the number of cut and clogged links
-   * has changed.
-   */
+  /** Renders again only if the selection, the partition mode or the offer to heal has changed. */
   override stateChanged(before: State, after: State): void {
     const chosen = before.selected !== after.selected || before.splitting !== after.splitting;
-    if (chosen || badLinks(before) !== badLinks(after)) {
+    if (chosen || this.#offersHealing(before) !== this.#offersHealing(after)) {
       this.requestUpdate();
     }
   }
@@ -92,8 +89,8 @@ export class RaftPartition extends Part {
   override render() {
     const { controller } = this;
     const { selected, splitting, frame } = controller.state;
-    const bad = badLinks(controller.state);
-    if (selected.length === 0 && bad === 0 && !splitting) {
+    const offersHealing = this.#offersHealing(controller.state);
+    if (selected.length === 0 && !offersHealing && !splitting) {
       return nothing;
     }
     const item = partitionItem(selected);
@@ -112,8 +109,14 @@ export class RaftPartition extends Part {
           : html`<button class="primary" ?disabled=${all} @click=${partition}>${item.label}</button>
               ${commandButton(COMMANDS.clearSelection, controller)}`
       }
-      ${bad === 0 ? nothing : this.#heal()}
+      ${offersHealing ? this.#heal() : nothing}
     </div>`;
+  }
+
+  /** Under a figure's captions, the button would look like a part of the lesson, and would end them. */
+  #offersHealing({ frame, line }: State): boolean {
+    const hasCaptions = this.controller.narrator.room?.ends && line?.captionNumber !== undefined;
+    return !hasCaptions && Boolean(frame?.view.cuts.length || frame?.view.clogs.length);
   }
 
   #heal() {
@@ -128,8 +131,4 @@ export class RaftPartition extends Part {
     return html`<span role="status">${words.split_how}</span>
       <button @click=${() => this.controller.split(false)}>${words.cancel}</button>`;
   }
-}
-
-function badLinks({ frame }: State): number {
-  return (frame?.view.cuts.length ?? 0) + (frame?.view.clogs.length ?? 0);
 }

@@ -36,6 +36,8 @@ export interface Line {
   readonly caption?: string | undefined;
   /** The fact from which the text was made, while time waits. */
   readonly fact?: Fact | undefined;
+  /** The number of the author's caption that the text is from. It is 0 for the title before the first caption. */
+  readonly captionNumber?: number | undefined;
 }
 
 /** True for a generated sentence for which time waits. */
@@ -59,7 +61,8 @@ export function lineOf(
     const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
     const text = factText(fact);
     const caption = kind === "caption" ? text : undefined;
-    return { kind, text, names: marksOf(fact), caption, fact };
+    const captionNumber = fact.kind === "caption" ? fact.step + 1 : undefined;
+    return { kind, text, names: marksOf(fact), caption, captionNumber, fact };
   }
   if (replay) {
     return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };
@@ -81,7 +84,9 @@ export function lineOf(
   const latest = subject ?? caption ?? outcome;
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
   const kind = done.length > 0 ? "outcome" : "background";
-  return { kind, text, names: marksIn(caption ?? ""), caption };
+  const isNumbered = caption !== undefined && typeof run.scenario.story !== "string";
+  const captionNumber = isNumbered ? captionsReached(run, view) : undefined;
+  return { kind, text, names: marksIn(caption ?? ""), caption, captionNumber };
 }
 
 /** Says what a run is about, before it has begun. */
@@ -126,14 +131,17 @@ function authorsText(state: State, run: RunningWorld, view: View): string | unde
     return holds && story && narrationSeed(run) === undefined ? translated(story) : undefined;
   }
   const steps = captionsAt(state, view.events);
-  const reached = run.look((world) => world.story()) ?? [];
   const endUs = captionsEndUs(steps, run);
   const isOvertaken = state.journal.some(({ atUs, isMilestone }) => isMilestone && atUs >= endUs);
   if (steps.length === 0 || isOvertaken) {
     return undefined;
   }
-  const current = (view.events === 0 ? Math.min(1, reached.length) : reached.length) - 1;
-  return translated(steps[current]?.say ?? title);
+  return translated(steps[captionsReached(run, view) - 1]?.say ?? title);
+}
+
+function captionsReached(run: RunningWorld, view: View): number {
+  const { length } = run.look((world) => world.story()) ?? [];
+  return view.events === 0 ? Math.min(1, length) : length;
 }
 
 function startText(run: RunningWorld, view: View): string | undefined {
