@@ -200,7 +200,9 @@ export class ClusterView implements ReactiveController {
       // Our own site has no paragraph to show instead.
       const showsOnlyError = isInParts && this.#fallback.isUnwanted && !controller.fillsWindow;
       const layout = layoutIn(this.#host.layout);
-      return guided(addGuide(controller), { layout, showsOnlyError }, () => this.#explore());
+      const guidedController = addGuide(controller);
+      guidedController.guide.standsAlone = !this.given.isGuided && !controller.fillsWindow;
+      return guided(guidedController, { layout, showsOnlyError }, () => this.#explore());
     }
     this.given.waitFor(this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate()));
     const { failure } = controller.state;

@@ -43,6 +43,8 @@ export class Guide implements GuideListener {
   readonly school: School;
   /** True on Raftarium's own page, where the guide may take the focus and the arrow keys. */
   ownsPage = false;
+  /** True if a host shows one scenario in the guide, as on a slide. It then has no link to the lessons. @internal */
+  standsAlone = false;
 
   constructor(controller: Controller) {
     this.#controller = controller;

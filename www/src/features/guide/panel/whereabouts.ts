@@ -21,13 +21,13 @@ interface Dots {
 
 /** Renders the column's header (title and progress dots) for the current step. */
 export function whereabouts(controller: GuidedController, state: GuideState) {
-  const { school } = controller.guide;
+  const { school, standsAlone } = controller.guide;
   const { lesson, at, place, exercise } = state;
   const ownDots = { at, count: lesson.steps.length };
   if (exercise) {
     return html`<div class="where"><div>${exerciseHeading(controller, state)}</div>${dots(ownDots)}</div>`;
   }
-  if (state.isOwn) {
+  if (state.isOwn || (standsAlone && !place)) {
     return html`<div class="where">${dots(ownDots)}</div>`;
   }
   if (!place) {
