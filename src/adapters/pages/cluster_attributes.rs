@@ -78,6 +78,10 @@ fn allowed_instead(name: &str, value: &str) -> Option<String> {
             LEVELS.into(),
         ),
         "layout" => (is_among(&word, LAYOUTS), LAYOUTS.into()),
+        "poster" => (
+            is_time(value),
+            "seconds as the clock shows them, such as 0.332".into(),
+        ),
         "theme" => (is_among(value, THEMES), THEMES.into()),
         "parts" => {
             let mut parts = word.split(',').flat_map(str::split_whitespace);
@@ -103,6 +107,14 @@ fn allowed_instead(name: &str, value: &str) -> Option<String> {
         _ => return None,
     };
     (!is_valid).then_some(allowed)
+}
+
+/// True for a decimal number of seconds, with or without the clock's unit.
+fn is_time(value: &str) -> bool {
+    let text = value.trim();
+    let number = text.strip_suffix('s').unwrap_or(text).trim_end();
+    let digits = number.replacen('.', "", 1);
+    !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn scenario_warning(value: &str) -> Option<String> {

@@ -198,12 +198,12 @@ test("a mistake in a tag is named once", async ({ page }) => {
   });
   await host(
     page,
-    `<raft-cluster level="Steps" controls speed=".5" parts="ring, logs" lang="en-GB" paused></raft-cluster>`,
+    `<raft-cluster level="Steps" controls speed=".5" parts="ring, logs" poster="0.332 s" lang="en-GB" paused></raft-cluster>`,
   );
   expect(warnings).toEqual([]);
 
   const wrong =
-    'lang="cn" layout="row" level="step" parts="log" paused="false" speed="1/2" theme="Dark"';
+    'lang="cn" layout="row" level="step" parts="log" paused="false" poster="332ms" speed="1/2" theme="Dark"';
   const cluster = await rehost(page, `<raft-cluster ${wrong}></raft-cluster>`);
   expect(warnings.map((warning) => warning.split(" ")[1]).sort()).toEqual(wrong.split(" "));
   expect(warnings.join()).toContain("none, play, steps, all");

@@ -5,7 +5,7 @@ import sharp from "sharp";
 import { snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, test, view } from "../cluster.js";
 import { exportAs, use } from "../menus.mjs";
-import { host, rehost } from "./host-page.js";
+import { host, printed, rehost } from "./host-page.js";
 
 /** A cluster that stores x = 7 in its first second. */
 const SCENARIO = JSON.stringify({
@@ -20,22 +20,6 @@ async function withValue(page: Page, attributes = ""): Promise<Locator> {
   );
   await goTo(cluster, 1_000_000);
   return cluster;
-}
-
-/** Prints the page, and returns the texts in each cluster's picture at that time. */
-async function printed(page: Page): Promise<string[]> {
-  const texts = await page.evaluateHandle(() => {
-    const texts: string[] = [];
-    const read = () => {
-      for (const { shadowRoot } of document.querySelectorAll("raft-cluster")) {
-        texts.push(shadowRoot?.querySelector(".printout")?.textContent ?? "");
-      }
-    };
-    addEventListener("beforeprint", read, { once: true });
-    return texts;
-  });
-  await page.pdf();
-  return texts.jsonValue();
 }
 
 async function saved(cluster: Locator, content: "stage" | "logs", format: string): Promise<Buffer> {

@@ -27,3 +27,19 @@ export async function rehost(page: Page, body: string, head = ""): Promise<Locat
   await ready(cluster);
   return cluster;
 }
+
+/** Prints the page, and returns the texts in each cluster's picture at that time. */
+export async function printed(page: Page): Promise<string[]> {
+  const texts = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const read = () => {
+      for (const { shadowRoot } of document.querySelectorAll("raft-cluster")) {
+        texts.push(shadowRoot?.querySelector(".printout")?.textContent ?? "");
+      }
+    };
+    addEventListener("beforeprint", read, { once: true });
+    return texts;
+  });
+  await page.pdf();
+  return texts.jsonValue();
+}

@@ -62,6 +62,9 @@ const DRAWS: readonly (keyof State)[] = [
   "hasUnseenStart",
 ];
 
+/** The properties whose values get a warning if they are not valid. */
+const CHECKED = ["level", "controls", "parts", "layout", "poster", "theme", "lang"] as const;
+
 export class ClusterView implements ReactiveController {
   /** True if this code came with the page's script; see `included.ts`. */
   static isIncluded = false;
@@ -137,7 +140,7 @@ export class ClusterView implements ReactiveController {
   }
 
   follow(changed: PropertyValues): void {
-    for (const name of ["level", "controls", "parts", "layout", "theme", "lang"] as const) {
+    for (const name of CHECKED) {
       this.mistakes.check(name, this.#host[name]);
     }
     for (const name of ["paused", "instruments"]) {
@@ -145,6 +148,9 @@ export class ClusterView implements ReactiveController {
     }
     if (changed.has("parts") && namesPanel(this.#host.parts)) {
       this.controller.showPanel("docked");
+    }
+    if (["poster", "level", "controls", "parts"].some((name) => changed.has(name))) {
+      this.controller.redraw();
     }
     if (changed.has("layout")) {
       this.controller.showAs(layoutIn(this.#host.layout) ?? "ring");

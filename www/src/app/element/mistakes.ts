@@ -4,6 +4,7 @@
  */
 import { CODES } from "../../base/languages/language-files.js";
 import { givenTranslations, matching } from "../../base/languages/translations.js";
+import { posterUsIn } from "../../model/core/poster.js";
 import { SPEED_MAX, SPEED_MIN } from "../../model/core/speed.js";
 import { LAYOUTS } from "../../model/core/state.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
@@ -78,6 +79,8 @@ function allowedInstead(name: string, value: string): string | false {
       return word !== "full" && word !== "controls" && lacks(CONTROLS, word);
     case "layout":
       return lacks(LAYOUTS, word);
+    case "poster":
+      return posterUsIn(value) === undefined && "seconds as the clock shows them, such as 0.332";
     case "theme":
       return lacks(["light", "dark"], value);
     case "parts": {

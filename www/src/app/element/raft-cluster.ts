@@ -71,6 +71,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     controls: {},
     parts: {},
     layout: {},
+    poster: {},
     theme: { reflect: true },
   };
   /** The level of controls: `none`, `play`, `steps` or `all`. */
@@ -84,6 +85,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare parts: string | null;
   /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
   declare layout: string | null | undefined;
+  /** The moment that an unplayed figure shows and prints, in seconds as the clock shows them, such as `0.332`. */
+  declare poster: string | number | null | undefined;
   declare theme: "light" | "dark" | undefined;
   /** @internal */
   readonly languagePart = "all";
@@ -246,7 +249,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     return this.#view?.controller.run;
   }
 
-  /** The frame that was drawn last. While a request is replayed, it is an earlier moment than that of `simulation`. */
+  /** The frame that was drawn last. During a replay, and while a poster is shown, it is another moment than that of `simulation`. */
   get snapshot(): Frame | undefined {
     return this.#view?.controller.shown.frame;
   }

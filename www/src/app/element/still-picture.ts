@@ -4,22 +4,24 @@ import { readLesson } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
-import { CORE, enterCore, plain, shippedTitles } from "../../base/wasm/load.js";
-import { COLUMN_WIDTH, layoutOf, stillOfRun } from "../../cluster/stage/picture.js";
+import { CORE, enterCore, isLink, openLink, plain, shippedTitles } from "../../base/wasm/load.js";
+import { COLUMN_WIDTH, layoutOf, stillOfPoster, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
 import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
 import type { Controller } from "../../model/core/controller.js";
+import { posterUsIn } from "../../model/core/poster.js";
 import type { StageMode, State } from "../../model/core/state.js";
 import type { Observer } from "../../model/core/store.js";
 import { actionsIn } from "../../model/core/time/action-count.js";
-import { goOn, inCopy } from "../../model/core/world/copies.js";
-import { endOfPlotUs } from "../../model/core/world/end-of-plot.js";
-import { RunningWorld } from "../../model/core/world/running-world.js";
+import { inCopy } from "../../model/core/world/copies.js";
+import { copyAt, endOfPlotUs } from "../../model/core/world/end-of-plot.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { defaultTheme, type Theme } from "../../picture/canvas/palette.js";
 import { asSvgElement, type Still, themeAt } from "../../picture/canvas/still.js";
 import { clamp } from "../../picture/paint/layout.js";
 import { type StageParts, subjectParts } from "../../picture/paint/look.js";
 import type { GivenSource } from "./given-source.js";
+import type { RaftCluster } from "./raft-cluster.js";
 
 /** Children of these kinds are the author's own picture. Any others are a caption. */
 const PICTURES = "img, svg, canvas, video, object, embed, iframe, table, pre";
@@ -29,8 +31,10 @@ const WIDTH_MIN = 344;
 /** An element with less than this share of the window has something beside it. */
 const NARROW_SHARE = 0.8;
 
+type Host = LitElement & Pick<RaftCluster, "poster">;
+
 export class StillPicture implements ReactiveController, Observer {
-  readonly #host: LitElement;
+  readonly #host: Host;
   readonly #controller: Controller;
   readonly #partsIn: (stageMode: StageMode) => StageParts;
   readonly #given: GivenSource;
@@ -40,7 +44,7 @@ export class StillPicture implements ReactiveController, Observer {
 
   /** `partsIn` returns the parts that the element's stage has in a view, outside the guide. */
   constructor(
-    host: LitElement,
+    host: Host,
     controller: Controller,
     given: GivenSource,
     partsIn: (stageMode: StageMode) => StageParts,
@@ -51,6 +55,7 @@ export class StillPicture implements ReactiveController, Observer {
     this.#partsIn = partsIn;
     this.#printout = new Printout(host, () => this.#onPaper());
     controller.sharing.picture = (subject) => this.#toSave(subject === "logs");
+    controller.poster.chosenUs = () => this.#posterOnScreenUs;
     controller.observe(this);
     host.addController(this);
   }
@@ -58,6 +63,7 @@ export class StillPicture implements ReactiveController, Observer {
   /** Makes the shown moment the one that prints, even if its logs are empty. */
   keepMoment(): void {
     this.#isMomentChosen = true;
+    this.#controller.poster.end();
   }
 
   leaving(): void {
@@ -86,6 +92,18 @@ export class StillPicture implements ReactiveController, Observer {
 
   get #stage() {
     return this.#host.renderRoot.querySelector("raft-stage");
+  }
+
+  get #posterUs(): number | undefined {
+    return posterUsIn(this.#host.poster);
+  }
+
+  /** Only the level `steps` has a line for a poster's caption, and no headline that would contradict the picture. */
+  get #posterOnScreenUs(): number | undefined {
+    const { narrator, source } = this.#controller;
+    const isFigure = narrator.room?.ends && narrator.room.line === "reserved";
+    const mayHaveTasks = this.#given.isGuided || isExercise(source);
+    return isFigure && !mayHaveTasks ? this.#posterUs : undefined;
   }
 
   #toSave(logsAlone: boolean): Still | undefined {
@@ -131,7 +149,7 @@ export class StillPicture implements ReactiveController, Observer {
     return Boolean(this.#host.textContent?.trim());
   }
 
-  /** True if the logs are still empty, at a moment that no reader, script or link has chosen. */
+  /** True if the logs are still empty or the tag has a poster, at a moment that no reader, script or link has chosen. */
   #isUnplayed(run: RunningWorld, isNew: boolean): boolean {
     const { state, fillsWindow } = this.#controller;
     const isLinkedOrPaused = run.now.at_us > 0 && (isNew || (!state.playing && !state.guide));
@@ -139,7 +157,8 @@ export class StillPicture implements ReactiveController, Observer {
     const entriesMax = state.guide && run.now.at_us > 0 ? 1 : 0;
     const { replicas } = run.enter((world) => world.view());
     const isEmpty = replicas.every(({ log }) => log.last_index <= entriesMax);
-    return isEmpty && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
+    const hasBetter = isEmpty || this.#posterUs !== undefined;
+    return hasBetter && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
   }
 
   #presentOf(run: RunningWorld, state: State): Node {
@@ -153,7 +172,7 @@ export class StillPicture implements ReactiveController, Observer {
     return this.#page(picture, caption);
   }
 
-  /** Plays a copy to the end of the run's plot, unless it has none, or that could answer a task. */
+  /** Plays a copy to the poster's moment or else to the end of the run's plot, unless that could answer a task. */
   #outcomeOf(run: RunningWorld, state: State): Node | undefined {
     const { source } = state;
     // A lesson that the host has named may not have arrived yet.
@@ -169,23 +188,25 @@ export class StillPicture implements ReactiveController, Observer {
     if (shownSteps.some(({ task }) => task)) {
       return undefined;
     }
-    const recording = run.enter((world) => world.recording());
-    const endUs = inCopy(recording, run.seed, (world) => endOfPlotUs(world, Boolean(lesson)));
-    if (endUs === undefined) {
+    const poster = this.#posterUs === undefined ? undefined : copyAt(run, this.#posterUs);
+    const copy = poster ?? copyAtEnd(run, Boolean(lesson));
+    if (!copy) {
       return undefined;
     }
-    const copy = RunningWorld.open(run.clock, recording);
     try {
-      copy.enter((world) => goOn(world, endUs));
       const parts = isGuided
         ? subjectParts(steps.at(-1)?.layout ?? layoutOf(state), true)
         : this.#partsIn(state.stageMode);
-      const title = lesson ? lesson.title : undefined;
+      const options = { parts, title: lesson ? lesson.title : undefined, ...this.#paper() };
+      if (poster && !isGuided && !lesson) {
+        const { picture, caption } = stillOfPoster(copy, asOpened(state, run), options);
+        return this.#page(picture, caption ?? captionOf(run, false));
+      }
       const story = lesson ? steps : isGuided ? run.scenario.story : "";
       const text =
         typeof story === "string" ? story : story.map(({ say = "" }) => translated(say)).join(" ");
       const caption = text || captionOf(run, isGuided);
-      return this.#page(stillOfRun(copy, state, { parts, title, ...this.#paper() }), caption);
+      return this.#page(stillOfRun(copy, state, options), caption);
     } finally {
       copy.free("The picture has been printed.");
     }
@@ -216,6 +237,20 @@ export class StillPicture implements ReactiveController, Observer {
     const followsDarkPage = host.matches(":state(dark):not([theme=light], [theme=dark])");
     return followsDarkPage ? { ...defaultTheme("light"), font: theme.font } : theme;
   }
+}
+
+function copyAtEnd(run: RunningWorld, isLesson: boolean): RunningWorld | undefined {
+  const recording = run.enter((world) => world.recording());
+  const endUs = inCopy(recording, run.seed, (world) => endOfPlotUs(world, isLesson));
+  return endUs === undefined ? undefined : copyAt(run, endUs);
+}
+
+/** Completes the state of a figure that has never started, as far as that decides whether its captions hold. */
+function asOpened(state: State, run: RunningWorld): State {
+  const { source } = state;
+  const isUnopenedLink = typeof source === "string" && isLink(source);
+  const opened = isUnopenedLink ? (openLink(source).shipped ?? run.scenario) : source;
+  return { ...state, source: opened, shipped: shippedTitles() };
 }
 
 /** Says what a run is about. A lesson gets only its title, because its actions could answer its questions. */

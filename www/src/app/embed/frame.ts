@@ -31,6 +31,7 @@ const CLUSTER_ATTRIBUTES = [
   "controls",
   "parts",
   "layout",
+  "poster",
   "instruments",
   "theme",
 ];
@@ -82,6 +83,7 @@ const SET = [
   "controls",
   "parts",
   "layout",
+  "poster",
   "instruments",
   "theme",
   "link",

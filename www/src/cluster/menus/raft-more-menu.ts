@@ -7,6 +7,7 @@ import timeline from "../../../../src/text/en/timeline.json" with { type: "json"
 import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
+import { clockFrame } from "../../model/core/shown.js";
 import type { State } from "../../model/core/state.js";
 import { shareLines } from "../controls/share.js";
 import { hasBranches } from "../timeline/raft-branches.js";
@@ -72,7 +73,7 @@ export class RaftMoreMenu extends Part {
   override render() {
     const { controller, has, alone } = this;
     const { hasUnseenStart, sharedRun } = controller.state;
-    const time = say(words.time_now, { time: seconds(controller.state.shown.frame?.nowUs ?? 0) });
+    const time = say(words.time_now, { time: seconds(clockFrame(controller.state)?.nowUs ?? 0) });
     const hasTools = has.full || has.tabbed;
     const share = shareLines(controller);
     const waits = narratorSwitch(controller);

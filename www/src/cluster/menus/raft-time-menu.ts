@@ -10,6 +10,7 @@ import { count, seconds, sentenceCase, speedText } from "../../base/text/names.j
 import { say } from "../../base/text/say.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
+import { clockFrame } from "../../model/core/shown.js";
 import { isSlowMotion, STOPS, stopOf } from "../../model/core/speed.js";
 import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
 import { commandLine, menu, submenu } from "../ui/menu.js";
@@ -128,7 +129,7 @@ export class RaftTimeMenu extends Part {
 
   override render() {
     const { controller } = this;
-    const time = seconds(controller.state.shown.frame?.nowUs ?? 0);
+    const time = seconds(clockFrame(controller.state)?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
     const waits = this.hasSwitch ? narratorSwitch(controller) : nothing;
     // Beside an open panel, the timeline needs the room.
@@ -175,7 +176,7 @@ export function speedLine(controller: Controller) {
 
 export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
-  const events = count(controller.state.shown.frame?.view.events ?? 0);
+  const events = count(clockFrame(controller.state)?.view.events ?? 0);
   const marks = (Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind));
   return html`${submenu(words.jump, marks)}
     ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}

@@ -5,6 +5,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
+import { say } from "../../base/text/say.js";
 import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import { holdsTime } from "../../model/core/narrator/line.js";
@@ -28,6 +29,7 @@ export class RaftNarratorLine extends Part {
     "whyTopic",
     "panel",
     "line",
+    "showsPoster",
     "hasEnded",
     "hasUnseenStart",
     "sharedRun",
@@ -43,6 +45,7 @@ export class RaftNarratorLine extends Part {
     shared,
     css`
       :host {
+        position: relative;
         display: flex;
         column-gap: 0.5em;
         align-items: center;
@@ -86,6 +89,22 @@ export class RaftNarratorLine extends Part {
       /* Time waits for this sentence, so none of it may be cut off. */
       .paced span {
         -webkit-line-clamp: none;
+      }
+      /* The counter shares the room of “Skip”. More width would change how captions are divided, and so their timing. */
+      .counter {
+        position: absolute;
+        inset: calc(50% - 1.3em) 0.75em auto auto;
+        color: var(--_muted);
+        font-size: 0.6875rem;
+        pointer-events: none;
+      }
+      button.plain:has(+ .counter) {
+        justify-content: end;
+        min-width: 3em;
+        padding-block-start: 0.875rem;
+      }
+      .narration:has(+ .counter) {
+        margin-inline-end: 3.5em;
       }
       strong {
         color: var(--_danger);
@@ -179,17 +198,28 @@ export class RaftNarratorLine extends Part {
     const skip = holdsTime(line)
       ? html`<button class="plain skip" title=${narratorWords.skip_about} @click=${() => controller.narrator.on("skip")}>${narratorWords.skip}</button>`
       : nothing;
-    return html`${note ?? this.#narration()}${offer}${skip}`;
+    return html`${note ?? this.#narration()}${offer}${skip}${this.#counter()}`;
+  }
+
+  /** Says how far the reader is in a figure's captions. */
+  #counter() {
+    const { narrator, state } = this.controller;
+    const number = state.line?.captionNumber;
+    if (!number || !narrator.room?.ends || state.showsPoster) {
+      return nothing;
+    }
+    const count = state.run?.scenario.story.length ?? 0;
+    return html`<small class="counter">${say(narratorWords.counter, { number, count })}</small>`;
   }
 
   #narration() {
-    const { line, source } = this.controller.state;
+    const { line, source, showsPoster } = this.controller.state;
     if (!line?.text) {
       return nothing;
     }
     const resting = line.kind === "outcome" ? "news" : source === FIRST_SCENARIO ? "default" : "";
-    const label =
-      line.kind === "replay" ? html`<b>${narratorWords.replay_label}</b>${space()}` : nothing;
+    const word = showsPoster ? narratorWords.poster_label : narratorWords.replay_label;
+    const label = showsPoster || line.kind === "replay" ? html`<b>${word}</b>${space()}` : nothing;
     const opener = this.tabbed
       ? html`<button aria-label=${words.read_the_narration} @click=${() => this.#show("story")}></button>`
       : nothing;

@@ -2,10 +2,15 @@
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
+import { lineOf } from "../../model/core/narrator/line.js";
+import { stateAt } from "../../model/core/shown.js";
 import { LAYOUTS, type State } from "../../model/core/state.js";
-import { recentAfterJump } from "../../model/core/time/recent-notices.js";
+import { frameAfterJump } from "../../model/core/time/recent-notices.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { captionTimes } from "../../model/describe/caption-marks.js";
 import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";
+import { posterPicture } from "../../model/describe/narrator-picture.js";
+import { overwritesIn } from "../../model/describe/overwrites.js";
 import { defaultTheme } from "../../picture/canvas/palette.js";
 import { asSvgText, type Still } from "../../picture/canvas/still.js";
 import { subjectParts } from "../../picture/paint/look.js";
@@ -24,12 +29,7 @@ interface Options extends Format {
 export function stillOfRun(run: RunningWorld, state: State, options: Options): Still {
   const { parts, describe = framePicture, title = run.scenario.title } = options;
   // The last frame may be out of date, because an element draws nothing while it is out of view.
-  const frame = run.enter((world) => ({
-    view: world.view(),
-    messages: world.messages(),
-    nowUs: world.nowUs,
-    recent: recentAfterJump(world, { now: run.now, done: true }),
-  }));
+  const frame = frameAfterJump(run);
   const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
   const { scene, look } = describe(paused, run, frame, { parts, reducedMotion: false });
   const caption = say(words.picture_of, {
@@ -37,6 +37,22 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
     time: seconds(frame.nowUs),
   });
   return stillOf(caption, { ...scene, flashes: [] }, look, options);
+}
+
+/** Returns the picture of a copy at a poster's moment, with the marks of its caption, and that caption if it has one. */
+export function stillOfPoster(copy: RunningWorld, state: State, options: Options) {
+  const there = stateAt(state, { run: copy, frame: frameAfterJump(copy), isReplay: true });
+  const line = lineOf(there, { line: "reserved" }, undefined, undefined, undefined);
+  // On screen, the stage adds the word “replaced”.
+  const describe: DescribeFrame = (playback, run, frame, setting) => {
+    const { scene, look } = posterPicture(playback, run, frame, setting);
+    const overwrites = overwritesIn(frame, captionTimes(line, run)?.previousUs ?? Infinity);
+    return { scene: { ...scene, overwrites }, look };
+  };
+  return {
+    picture: stillOfRun(copy, { ...there, line }, { ...options, describe }),
+    caption: line?.captionNumber ? line.text : undefined,
+  };
 }
 
 /** Returns the stage's layout, unless another view has taken its place. */

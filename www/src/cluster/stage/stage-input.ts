@@ -46,7 +46,8 @@ export class StageInput {
   }
 
   turnTo(subject: Subject): void {
-    if (subject.kind === "message" && this.#host.controller.shown.isReplay) {
+    const { shown, state } = this.#host.controller;
+    if (subject.kind === "message" && shown.isReplay && !state.showsPoster) {
       // The message has long arrived, so there is nothing to do to it.
       this.#host.controller.pause();
     } else if (subject.kind === "replica" && this.#host.controller.state.splitting) {

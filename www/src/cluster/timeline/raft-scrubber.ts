@@ -10,7 +10,7 @@ import { noticeText } from "../../base/text/events/notices.js";
 import { count, labelled, replicaName, seconds } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { COMMANDS, type Command, commandOf } from "../../model/core/commands.js";
-import type { Frame } from "../../model/core/session.js";
+import { clockFrame } from "../../model/core/shown.js";
 import type { State } from "../../model/core/state.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Axis } from "../../picture/canvas/axis.js";
@@ -171,21 +171,26 @@ export class RaftScrubber extends Part {
   }
 
   /** Moves the handle. The rest of the scrubber is updated with the panels, not in each frame. */
-  drawFrame(frame: Frame): void {
+  drawFrame(): void {
     if (!this.controller.state.seeking) {
       this.#wantedUs = undefined;
     }
-    this.#showNow(frame.nowUs);
+    this.#showNow(this.#nowUs);
   }
 
   override updated(): void {
     this.#look();
-    this.#showNow(this.controller.shown.frame?.nowUs ?? 0);
+    this.#showNow(this.#nowUs);
+  }
+
+  get #nowUs(): number {
+    const { state, shown } = this.controller;
+    return clockFrame(state, shown)?.nowUs ?? 0;
   }
 
   override render() {
     const { branches } = this.controller.state;
-    const { frame } = this.controller.state.shown;
+    const frame = clockFrame(this.controller.state);
     const nowUs = frame?.nowUs ?? 0;
     const endUs = this.controller.time.endUs;
     const { pointed } = this;
@@ -218,7 +223,7 @@ export class RaftScrubber extends Part {
   }
 
   #valueText(nowUs: number, endUs: number): string {
-    const { frame } = this.controller.state.shown;
+    const frame = clockFrame(this.controller.state);
     const replicas = [...(frame?.view.replicas ?? [])].sort((a, b) => b.term - a.term);
     const leaders = replicas.filter(
       ({ status, role }) => status === "running" && role === "leader",
@@ -408,7 +413,7 @@ export class RaftScrubber extends Part {
     }
     const span = this.#span();
     const length = span.to_us - span.from_us;
-    const nowUs = this.#wantedUs ?? this.controller.shown.frame?.nowUs ?? 0;
+    const nowUs = this.#wantedUs ?? this.#nowUs;
     const steps: Record<string, number> = {
       ArrowLeft: nowUs - length * STEP,
       ArrowDown: nowUs - length * STEP,

@@ -40,7 +40,7 @@ export class Actions {
       session.whenThere(() => this.attempt(kept, by)).catch(() => undefined);
       return;
     }
-    this.prepare();
+    this.prepare(by);
     try {
       session.world().call("apply", action);
       live.loop?.resync();
@@ -58,7 +58,7 @@ export class Actions {
    */
   attempt(action: Action, by: By = "person"): boolean {
     const { store, live } = this.#uses;
-    this.prepare();
+    this.prepare(by);
     const { run, frame } = live;
     const inverse = run && frame && inverseOf(action, run, frame.view);
     const reason = this.#tryAction(action);
@@ -93,14 +93,14 @@ export class Actions {
   }
 
   /** Prepares the run for an action or a request, whoever makes it. */
-  prepare(): void {
-    this.noteCall();
+  prepare(by: By = "host"): void {
+    this.noteCall(by);
     this.finishSeek();
   }
 
-  noteCall(): void {
+  noteCall(by: By = "host"): void {
     for (const observer of this.#uses.store.observers) {
-      observer.called?.();
+      observer.called?.(by);
     }
   }
 

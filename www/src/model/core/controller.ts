@@ -17,6 +17,7 @@ import type { GuideListener, Live } from "./modules.js";
 import { Narrator } from "./narrator/narrator.js";
 import { Pace } from "./pace.js";
 import type { Platform } from "./platform.js";
+import { Poster } from "./poster.js";
 import { Requests } from "./requests.js";
 import { Selection } from "./selection.js";
 import { type Frame, Session } from "./session.js";
@@ -69,6 +70,8 @@ export class Controller extends Store {
   readonly narrator: Narrator;
   /** @internal */
   readonly requests: Requests;
+  /** @internal */
+  readonly poster: Poster;
   /** True if the element keeps its panels and branches under the button “Explain”. @internal */
   hasExplain = false;
   /** True on our own site, where the element fills the window. @internal */
@@ -90,7 +93,7 @@ export class Controller extends Store {
     const session = new Session(
       { store, live, guide, status, display, pace },
       {
-        reopen: (source, seed) => this.open(source, seed, "host"),
+        reopen: (source, seed) => this.#open(source, seed, "host"),
         opened: (source) => this.showOpened(source),
       },
     );
@@ -102,6 +105,7 @@ export class Controller extends Store {
     });
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
+    const poster = new Poster({ store, live, display, time });
     this.#status = status;
     this.#display = display;
     this.pace = pace;
@@ -109,17 +113,18 @@ export class Controller extends Store {
     this.#actions = actions;
     this.time = time;
     this.narrator = narrator;
+    this.poster = poster;
     this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
     this.requests = new Requests({ store, live, guide, status, session, actions, time, narrator });
     this.ask = this.requests.ask.bind(this.requests);
-    this.#selection = new Selection({ store, live, guide, status, display, pace });
+    this.#selection = new Selection({ store, live, guide, status, display, pace, poster });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });
     announceDirectAnswers({ store, live, status });
     announceNewBranches({ store, status }, () => this.hasExplain);
   }
 
-  /** The run and the frame on the canvas, which may be those of a replay. @internal */
+  /** The run and the frame on the canvas, which may be those of a replay or a poster. @internal */
   get shown(): Shown {
     return this.#display.shown;
   }
@@ -306,6 +311,7 @@ export class Controller extends Store {
   }
 
   set source(source: WorldSource | null | undefined) {
+    this.poster.renew();
     this.session.openSoon(source ?? FIRST_SCENARIO, this.session.seed);
   }
 
@@ -324,6 +330,11 @@ export class Controller extends Store {
    * source and returns true.
    */
   open(source: WorldSource, seed?: number, by: By = "person"): boolean {
+    this.poster.end();
+    return this.#open(source, seed, by);
+  }
+
+  #open(source: WorldSource, seed: number | undefined, by: By): boolean {
     if (!this.session.canOpen) {
       this.session.want(source, seed);
       return true;

@@ -3,6 +3,7 @@ import type { Actions } from "./actions.js";
 import type { Did } from "./activity.js";
 import type { Narrator } from "./narrator/narrator.js";
 import type { Pace } from "./pace.js";
+import type { Poster } from "./poster.js";
 import type { Frame, Session } from "./session.js";
 import type { Display } from "./shown.js";
 import type { StatusLine } from "./status.js";
@@ -26,6 +27,7 @@ interface Modules {
   actions: Actions;
   time: TimeTravel;
   narrator: Narrator;
+  poster: Poster;
 }
 
 /** The run on which controls and the host act, also while a replay is shown. Only the session and its presenter write it. */

@@ -89,7 +89,7 @@ export class Requests {
   async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
     const { store, actions } = this.#uses;
     store.set({ hasRequested: true });
-    actions.finishSeek();
+    actions.prepare("person");
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
       return undefined;
     }

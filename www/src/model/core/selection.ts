@@ -5,7 +5,7 @@ import { type Subject, sameSubject } from "../../picture/scene/subject.js";
 import type { Uses } from "./modules.js";
 import type { Tab } from "./state.js";
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace">;
+type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace" | "poster">;
 
 export class Selection {
   readonly #uses: Needs;
@@ -86,12 +86,14 @@ export class Selection {
 
   /** Turns partition mode on or off. In that mode, a click on a replica selects it. */
   split(splitting: boolean): void {
+    this.#uses.poster.enter();
     this.#uses.store.set({ splitting, opened: undefined });
     this.select([]);
   }
 
   /** Selects a replica, or takes it out of the selection. */
   toggle(replica: number): void {
+    this.#uses.poster.enter();
     const { selected } = this.#uses.store.state;
     const rest = selected.filter((other) => other !== replica);
     this.select(rest.length < selected.length ? rest : [...selected, replica]);
@@ -102,7 +104,8 @@ export class Selection {
    * that the message stays in flight.
    */
   openMenu(subject: Subject): void {
-    const { store, status, pace } = this.#uses;
+    const { store, status, pace, poster } = this.#uses;
+    poster.enter();
     this.inspect(subject);
     if (subject.kind === "message" && pace.playing) {
       pace.pause();

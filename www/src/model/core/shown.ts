@@ -14,7 +14,7 @@ export const JOURNAL_MAX = 300;
 export interface Shown {
   readonly run: RunningWorld | undefined;
   readonly frame: Frame | undefined;
-  /** True if `run` is a copy that plays an earlier stretch of the live run. */
+  /** True if `run` is a copy, which plays an earlier stretch of the live run or stands at a poster's moment. */
   readonly isReplay: boolean;
 }
 
@@ -45,6 +45,17 @@ export class Display {
       this.#uses.store.set({ shown: this.shown });
     }
   }
+}
+
+/** Returns the frame for the clock and the timeline. Under a poster, they show where “Play” will begin. */
+export function clockFrame(state: State, shown = state.shown): Frame | undefined {
+  return state.showsPoster ? state.frame : shown.frame;
+}
+
+/** Returns the state as if the live run stood at a copy's moment. */
+export function stateAt(state: State, shown: Shown): State {
+  const { run, frame } = shown;
+  return { ...state, shown, run, frame, journal: shownJournal({ ...state, shown }) };
 }
 
 /** Returns the latest events up to the shown moment. */

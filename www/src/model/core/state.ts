@@ -123,6 +123,8 @@ export interface State extends TimeState, OldFields {
   readonly sharedRun?: SharedRun | undefined;
   /** The narrator's line. @internal */
   readonly line?: Line | undefined;
+  /** True while `shown` is the poster's moment, and the live run waits at its start. @internal */
+  readonly showsPoster?: boolean;
   /** The text of the live region. @internal */
   readonly spoken?: string | undefined;
   /** True if the host has set a speed, which turns this element's waits off. @internal */

@@ -4,6 +4,7 @@
  */
 import type { Notice } from "../../../pkg/raftarium.js";
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
+import type { By } from "./activity.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";
 import { fromOldFields, withOldFields } from "./old-state.js";
 import type { Platform } from "./platform.js";
@@ -29,7 +30,7 @@ export interface Observer {
   /** Called when a seek has arrived. @internal */
   moved?(): void;
   /** Called at a request or an action, and when a script plays the run. @internal */
-  called?(): void;
+  called?(by: By): void;
   /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }

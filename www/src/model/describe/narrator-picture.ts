@@ -2,7 +2,8 @@
 import type { Link, Message, Replica, Scene } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Controller } from "../core/controller.js";
-import type { Fact } from "../core/narrator/facts.js";
+import { decisiveMessages } from "../core/narrator/captions.js";
+import { type Fact, flightIn } from "../core/narrator/facts.js";
 import { holdsTime, type Line } from "../core/narrator/line.js";
 import type { SentenceQueue } from "../core/narrator/sentence-queue.js";
 import { FIRST_SPEED } from "../core/speed.js";
@@ -32,6 +33,9 @@ export function pictureFor({
   narrator,
   state,
 }: Pick<Controller, "narrator" | "state">): DescribeFrame {
+  if (state.showsPoster) {
+    return posterPicture;
+  }
   const { queue, slide } = narrator;
   const told = slide ? { ...slide, isRead: false } : queue?.isIdle ? undefined : queue;
   // A caption may be about the heartbeats or the workload, so it dims them only beside a followed message.
@@ -53,6 +57,25 @@ const markedPicture: DescribeFrame = (playback, run, frame, setting) => {
       marks: marks.about.length > 0 || line?.caption ? marks : undefined,
     },
   };
+};
+
+/** The narrator has not played up to a poster, so the messages to follow are chosen from that moment alone. */
+export const posterPicture: DescribeFrame = (playback, run, frame, setting) => {
+  const { captionNumber = 0, text = "" } = playback.state.line ?? {};
+  const followedMessages = run.enter((world) => {
+    const flight = captionNumber > 0 ? flightIn(world) : [];
+    const ballots = flight.filter(
+      ({ body, held }) =>
+        !held && typeof body === "object" && ("request_vote" in body || "vote" in body),
+    );
+    return [...decisiveMessages({ world, view: frame.view, flight }), ...ballots];
+  });
+  const fact = { kind: "caption", step: captionNumber - 1, text, isLast: false } as const;
+  const describe =
+    followedMessages.length > 0
+      ? narratorPicture({ fact, isRead: false, followedMessages })
+      : markedPicture;
+  return describe(playback, run, frame, setting);
 };
 
 export function narratorPicture(

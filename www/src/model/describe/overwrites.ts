@@ -66,7 +66,11 @@ export class Overwrites {
 }
 
 /** Returns the overwrites after a time, and since the view `before`. */
-function overwritesIn({ view, recent }: Frame, afterUs: number, before?: View): TimedOverwrite[] {
+export function overwritesIn(
+  { view, recent }: Frame,
+  afterUs: number,
+  before?: View,
+): TimedOverwrite[] {
   const sinceUs = Math.max(STORY_US, afterUs);
   return recent.flatMap(({ event, at_us, what }) => {
     if (!("log_truncated" in what) || at_us <= sinceUs || event <= (before?.events ?? 0)) {

@@ -81,7 +81,11 @@ export class CaptionReporter implements Reporter {
  * Returns the messages that will change their receiver, since a caption may describe any of them. Votes are left to
  * the reporter of elections, which knows the hopeless ones. A workload causes such messages all the time.
  */
-function decisiveMessages({ world, view, flight }: Change): MessageInFlight[] {
+export function decisiveMessages({
+  world,
+  view,
+  flight,
+}: Pick<Change, "world" | "view" | "flight">): MessageInFlight[] {
   const hasWorkload = Boolean(view.workload.operations_per_second);
   const leaders = leadersIn(view);
   const followers = new Map(

@@ -4,6 +4,8 @@
  * the core.
  */
 import type { Notice, SeekProgress, Simulation } from "../../../../pkg/raftarium.js";
+import type { Frame } from "../session.js";
+import type { RunningWorld } from "../world/running-world.js";
 import { FREQUENT_US_MAX, isRare, RARE_US_MAX } from "./flash-kinds.js";
 
 /** The number of journal notices that are searched for rare events. */
@@ -36,4 +38,14 @@ export function recentAfterJump(
   const journal = done ? world.journal(JOURNAL_MAX) : [];
   const earlier = journal.filter((it) => isRare(it) && it.at_us < (recent[0]?.at_us ?? fromUs));
   return [...earlier, ...recent];
+}
+
+/** Returns the frame of a run's present moment, as if the run had jumped there. */
+export function frameAfterJump(run: RunningWorld): Frame {
+  return run.enter((world) => ({
+    view: world.view(),
+    messages: world.messages(),
+    nowUs: world.nowUs,
+    recent: recentAfterJump(world, { now: run.now, done: true }),
+  }));
 }

@@ -1,0 +1,149 @@
+/** A figure's poster, its counter and its button that heals. `tests/element/poster.spec.ts` has the attribute and print. */
+import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
+import { RaftPartition } from "../../src/cluster/stage/raft-partition.js";
+import { COMMANDS, RESTART_FIGURE } from "../../src/model/core/commands.js";
+import type { Controller } from "../../src/model/core/controller.js";
+import { posterUsIn } from "../../src/model/core/poster.js";
+import { clockFrame } from "../../src/model/core/shown.js";
+import type { WorldSource } from "../../src/model/core/world/running-world.js";
+import { expect } from "../cluster.js";
+import { textIn, textsIn } from "../rendered.js";
+import { Laboratory, test } from "./model.js";
+
+const POSTER_US = 400_000;
+const SCENARIO = JSON.stringify({
+  seed: 1,
+  actions: [{ at_us: 300_000, do: { isolate: { replica: 2 } } }],
+  story: [
+    { say: "The replicas start." },
+    { say: "R2 is cut off.", at_us: 301_000 },
+    { say: "R3 goes on.", at_us: 900_000 },
+  ],
+});
+
+/** Opens a paused figure as a tag does. */
+function figure(posterUs: number | undefined, source: WorldSource = SCENARIO): Laboratory {
+  const lab = new Laboratory();
+  const { controller } = lab;
+  controller.narrator.room = { line: "reserved", needsTitle: true, ends: true };
+  controller.poster.chosenUs = () => posterUs;
+  controller.pause();
+  controller.session.open(source, undefined);
+  lab.drawFrame();
+  lab.drawFrame();
+  return lab;
+}
+
+/** Presses a button until the figure ends. Returns the line and the time of each frame, and each event for the host. */
+function transcript(lab: Laboratory, press: (controller: Controller) => unknown): unknown[] {
+  const { controller } = lab;
+  const seen: unknown[] = [];
+  controller.send = (name, detail) => seen.push([name, detail]);
+  for (let frame = 0; !controller.state.hasEnded; frame += 1) {
+    if (frame > 3000) {
+      throw new Error("The figure does not end.");
+    }
+    if (!controller.playing) {
+      press(controller);
+    }
+    lab.drawFrame();
+    const { line, spoken, status } = controller.state;
+    seen.push([controller.shown.frame?.nowUs, line?.kind, line?.text, line?.names, spoken, status]);
+  }
+  return seen;
+}
+
+test("the attribute is a number of seconds, with or without the clock's unit", () => {
+  const valid = ["0.332", " 0.332 s ", ".332", "0.332417", "1.001", "2", 0.332, "0"];
+  expect(valid.map(posterUsIn)).toEqual([
+    332_000, 332_000, 332_000, 332_417, 1_001_000, 2_000_000, 332_000, 0,
+  ]);
+  const invalid = ["", ".", "s", "-1", "332ms", "0,332", "1e3", "0.3.2", null, undefined];
+  expect(invalid.filter((value) => posterUsIn(value) !== undefined)).toEqual([]);
+});
+
+test("a poster shows the picture, the caption and the marks of its moment, while the run waits at its start", () => {
+  const [lab, plain] = [figure(POSTER_US), figure(undefined)];
+  const { state, shown, sharing } = lab.controller;
+  expect([lab.simulation.events, clockFrame(state)?.nowUs]).toEqual([0, 0]);
+  expect(sharing.address()).toEqual(plain.controller.sharing.address());
+  plain.goTo(POSTER_US);
+  expect(shown.frame).toEqual(plain.controller.shown.frame);
+  expect(state.line).toEqual(plain.controller.state.line);
+  expect(state.line?.names).toEqual([{ replica: 2 }]);
+  expect(textIn(lab.render(RaftNarratorLine))).toBe("Preview: R2 is cut off.");
+});
+
+for (const command of ["play", "stepForward"] as const) {
+  test(`a figure with a poster has the same lines, timing and notices as without: ${command}`, () => {
+    for (const name of ["partition", "retry"]) {
+      const [lab, plain] = [figure(POSTER_US, name), figure(undefined, name)];
+      expect(lab.controller.shown.frame?.nowUs).toBe(POSTER_US);
+      expect(transcript(lab, COMMANDS[command].run)).toEqual(
+        transcript(plain, COMMANDS[command].run),
+      );
+    }
+  });
+}
+
+test("playing, stepping, seeking and scripts end a poster for good, and the reader's acts begin at its moment", () => {
+  const uses: Record<string, [(controller: Controller) => unknown, number]> = {
+    play: [(it) => [it.play(), it.pause()], 0],
+    "step back": [COMMANDS.stepBack.run, 0],
+    seek: [(it) => it.goTo(0), 0],
+    "start again": [RESTART_FIGURE.run, 0],
+    "a script's action": [(it) => it.apply({ crash: { replica: 1 } }, "host"), 0],
+    "a script's request": [(it) => it.ask({ get: { key: "x" } }, undefined, "host"), 0],
+    "a script's selection": [(it) => it.select([1]), 0],
+    menu: [(it) => it.openMenu({ kind: "replica", id: 1 }), POSTER_US],
+    selection: [(it) => it.toggle(1), POSTER_US],
+    key: [COMMANDS.healAll.run, POSTER_US],
+    form: [(it) => void it.requests.submit({ get: { key: "x" } }).catch(() => 0), POSTER_US],
+  };
+  for (const [name, [use, liveUs]] of Object.entries(uses)) {
+    const lab = figure(POSTER_US);
+    const { controller } = lab;
+    use(controller);
+    expect([controller.state.showsPoster, lab.simulation.nowUs], name).toEqual([false, liveUs]);
+    RESTART_FIGURE.run(controller);
+    lab.drawFrame();
+    expect(controller.shown.frame?.nowUs, name).toBe(0);
+  }
+});
+
+test("a link's moment wins over a poster, and a time beyond the bound is ignored", () => {
+  const played = figure(undefined);
+  const links = [0, 100_000].map((us) => {
+    played.goTo(us);
+    return played.simulation.link({ paused: true }).fragment ?? "";
+  });
+  const shownUs = (lab: Laboratory) => lab.controller.shown.frame?.nowUs;
+  expect(links.map((link) => shownUs(figure(POSTER_US, link)))).toEqual([POSTER_US, 100_000]);
+  expect(shownUs(figure(posterUsIn("9".repeat(30))))).toBe(0);
+});
+
+test("with another seed, a poster shows its moment without the captions", () => {
+  const lab = figure(POSTER_US);
+  lab.controller.session.open(SCENARIO, 2);
+  lab.drawFrame();
+  const { shown, line } = lab.controller.state;
+  expect([shown.frame?.nowUs, line?.caption]).toEqual([POSTER_US, undefined]);
+});
+
+test("a figure counts its captions, and has no button that heals while they run", () => {
+  const lab = figure(undefined);
+  const counter = () => textsIn(lab.render(RaftNarratorLine), ".counter");
+  const buttons = () => textIn(lab.render(RaftPartition));
+  COMMANDS.stepForward.run(lab.controller);
+  lab.drawFrame();
+  expect(counter()).toEqual(["1 of 3"]);
+  lab.goTo(POSTER_US);
+  expect([counter(), buttons()]).toEqual([["2 of 3"], ""]);
+  lab.apply({ crash: { replica: 1 } });
+  lab.goTo(POSTER_US + 1000);
+  expect([counter(), buttons()]).toEqual([[], expect.stringContaining("Heal all links")]);
+
+  lab.controller.narrator.room = { line: "reserved" };
+  lab.open(SCENARIO, POSTER_US);
+  expect([counter(), buttons()]).toEqual([[], expect.stringContaining("Heal all links")]);
+});
