@@ -12,6 +12,7 @@ import {
   test,
   view,
 } from "../cluster.js";
+import { use } from "../menus.mjs";
 
 async function tabTo(page: Page, target: Locator, key = "Tab"): Promise<void> {
   for (let presses = 0; presses < 40; presses += 1) {
@@ -193,3 +194,28 @@ test("an arrow key that the cluster uses does not turn the host's page", async (
   await page.keyboard.press("Escape");
   expect(await heard.jsonValue()).toEqual(["Escape"]);
 });
+
+for (const line of ["Embed", "Export", "Make an exercise"]) {
+  test(`the dialog of “${line}” has the keys, and Escape closes it`, async ({ page }) => {
+    const cluster = await openElected(page);
+    await call(cluster, (element) => element.apply({ crash: { replica: 5 } }));
+    const dialog = cluster.getByRole("dialog");
+    const grips = [
+      async () => {},
+      () => dialog.getByRole("heading").first().click(),
+      () => dialog.getByRole("button", { name: "Close" }).focus(),
+    ];
+    for (const grip of grips) {
+      await use(cluster, line);
+      await expect(dialog).toBeVisible();
+      await grip();
+      await page.keyboard.press("ControlOrMeta+Z");
+      await page.keyboard.press("ArrowLeft");
+      expect(await call(cluster, (it) => it.simulation?.recording().interventions)).toHaveLength(1);
+      expect(await dialog.evaluate((box) => box.matches(":focus-within"))).toBe(true);
+      await page.keyboard.press("Escape");
+      await expect(dialog).toBeHidden();
+      await expect(cluster.getByRole("button", { name: line })).toBeFocused();
+    }
+  });
+}

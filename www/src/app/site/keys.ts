@@ -87,7 +87,7 @@ function runShortcut(cluster: RaftCluster, event: KeyboardEvent, isFocusByMouse:
   // A dialog handles its own keys, especially Escape.
   if (
     !(on instanceof Element) ||
-    isWithin(event, "dialog") ||
+    isWithin(event, "dialog, [role=dialog]") ||
     controller.state.helpShown ||
     on.matches(FIELDS)
   ) {

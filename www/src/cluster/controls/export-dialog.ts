@@ -97,7 +97,7 @@ export class RaftExportDialog extends Part {
       <button part="opener" title=${words.export_about} @click=${this.#open}>
         ${words.export}
       </button>
-      <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
+      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @toggle=${this.#toggled}>
         ${dialogHeader(words.export, words.close, () => this.#close())}
         <label class="field">
           <span>${names.content}</span>

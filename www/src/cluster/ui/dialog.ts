@@ -1,4 +1,7 @@
-/** The markup that dialogs share. Their shared style is in `dialog.css.ts`. */
+/**
+ * The markup that dialogs share. Their shared style is in `dialog.css.ts`. A dialog that is a popover needs
+ * `tabindex="-1"`, or a click on its text would give the keys to the page behind it.
+ */
 import { html } from "lit";
 import { closeIcon } from "./icons.js";
 

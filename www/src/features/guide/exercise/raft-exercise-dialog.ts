@@ -6,6 +6,7 @@ import { type GoalView, readLesson } from "../../../../pkg/raftarium.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { plain } from "../../../base/wasm/load.js";
 import { closeIcon } from "../../../cluster/ui/icons.js";
+import { returnFocus } from "../../../cluster/ui/menu.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
@@ -90,7 +91,7 @@ export class RaftExerciseDialog extends Part {
 
   override render() {
     return html`<button part="opener" title=${words.make_about} @click=${this.#open}>${words.make}</button>
-      <div popover="manual" role="dialog" aria-labelledby="title" @keydown=${this.#keydown}>
+      <div popover="manual" role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${returnFocus} @keydown=${this.#keydown}>
         <header>
           <h2 id="title">${words.make}</h2>
           <button class="plain" aria-label=${words.close} @click=${this.#close}>${closeIcon}</button>
@@ -178,6 +179,8 @@ export class RaftExerciseDialog extends Part {
 
   readonly #keydown = (event: KeyboardEvent) => {
     if (event.key === "Escape") {
+      // The browser would also close the menu, whose line gets the focus back.
+      event.preventDefault();
       event.stopPropagation();
       this.#close();
     }
@@ -218,7 +221,9 @@ export class RaftExerciseDialog extends Part {
 
   #show(basis: Basis): void {
     this.#startTrial(basis);
-    this.renderRoot.querySelector<HTMLElement>("[popover]")?.showPopover();
+    const popover = this.renderRoot.querySelector<HTMLElement>("[popover]");
+    popover?.showPopover();
+    popover?.focus();
   }
 
   /**
