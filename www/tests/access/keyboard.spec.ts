@@ -12,6 +12,7 @@ import {
   test,
   view,
 } from "../cluster.js";
+import { host } from "../element/host-page.js";
 import { use } from "../menus.mjs";
 
 async function tabTo(page: Page, target: Locator, key = "Tab"): Promise<void> {
@@ -219,3 +220,21 @@ for (const line of ["Embed", "Export", "Make an exercise"]) {
     }
   });
 }
+
+test("the hint about keys lasts while the focus is on the stage", async ({ sharedPage: page }) => {
+  const figure = await host(
+    page,
+    '<raft-cluster scenario="failover" level="steps" paused style="width: 700px"></raft-cluster>',
+  );
+  const sentence = figure.locator("raft-now .narration");
+  const status = () => call(figure, ({ controller }) => controller.state.statusLine?.kind);
+  await expect(sentence).toBeVisible();
+  const before = await status();
+  await tabTo(page, replica(figure, 1));
+  await page.keyboard.press("ArrowRight");
+  await expect(replica(figure, 2)).toBeFocused();
+  await expect(sentence).toBeHidden();
+  await tabTo(page, figure.getByRole("button", { name: "Play", exact: true }));
+  await expect(sentence).toBeVisible();
+  expect(await status()).toBe(before);
+});

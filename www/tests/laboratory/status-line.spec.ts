@@ -1,5 +1,7 @@
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
+import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { call, expect, goTo, openPage, speedUp } from "../cluster.js";
+import { FRAMES_MAX } from "../driver.js";
 import { pickScenario } from "../menus.mjs";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
@@ -75,4 +77,22 @@ test("the message about a stale read leaves the form free, and goes when its mom
   await expect(banner).toContainText("Stale read!");
   await call(cluster, (element) => element.play());
   await expect(banner).toBeHidden();
+});
+
+test("a step under a hint goes on to the next caption", ({ lab }) => {
+  const { controller } = lab;
+  controller.pace.speed = FIRST_SPEED;
+  lab.open("failover");
+  const steps = [false, true, true].map((isHinted) => {
+    if (isHinted) {
+      controller.showHint("Press a key.");
+    }
+    controller.steps.next();
+    for (let frame = 0; frame < FRAMES_MAX && controller.playing; frame += 1) {
+      lab.drawFrame();
+    }
+    const fact = controller.state.line?.fact;
+    return fact?.kind === "caption" && fact.step;
+  });
+  expect(steps).toEqual([0, 1, 2]);
 });

@@ -303,6 +303,7 @@ export class RaftStage extends Part {
         .values=${this.#values}
         .shortfall=${this.#shortfall}
         @keydown=${this.#input.keydown}
+        @focusout=${this.#input.focusLeft}
       ></raft-stage-a11y>
       ${this.#storeRows.render(this.#stage?.zoom)}
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>

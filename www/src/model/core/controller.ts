@@ -354,6 +354,16 @@ export class Controller extends Store {
     this.#status.show(text, stepped ? `step_${stepped}` : "message");
   }
 
+  /** Covers the status line until `endHint` is called, or until the next step or status. @internal */
+  showHint(text: string): void {
+    this.#status.showHint(text);
+  }
+
+  /** @internal */
+  endHint(): void {
+    this.#status.endHint();
+  }
+
   get saidMs(): number {
     return this.#status.sinceMs;
   }

@@ -24,6 +24,8 @@ const KINDS = {
   undone: { priority: 1, end: "play" },
   /** The actions of a link that has just been opened. */
   summary: { priority: 1, end: "timeout" },
+  /** Advice on the keys, which only lies over the line for a while. */
+  hint: { priority: 1, end: "timeout" },
   /** A comment on a command, which must not hide its refusal. */
   remark: { priority: 0, end: "timeout" },
   /** The moment that a seek has reached. The timeline shows it too, so it is only for screen readers. */
@@ -45,6 +47,8 @@ export class StatusLine {
   /** The wall time at which the line was last set. */
   sinceMs = 0;
   readonly #store: Store;
+  /** The status that the latest hint has covered. */
+  #covered: Status | undefined;
 
   constructor(store: Store) {
     this.#store = store;
@@ -56,6 +60,18 @@ export class StatusLine {
     if (KINDS[kind].priority >= (store.state.statusLine?.priority ?? 0)) {
       this.sinceMs = store.platform.nowMs();
       store.set({ statusLine: statusOf(text, kind), status: text });
+    }
+  }
+
+  showHint(text: string): void {
+    this.#covered = this.#store.state.statusLine;
+    this.show(text, "hint");
+  }
+
+  /** If the line holds a hint, brings back the status that it has covered. */
+  endHint(): void {
+    if (this.#store.state.statusLine?.kind === "hint") {
+      this.#store.set({ statusLine: this.#covered, status: this.#covered?.text ?? "" });
     }
   }
 

@@ -31,7 +31,9 @@ export class Steps {
 
   /** Plays the narrator's next sentence, or else runs to the next event that changes the picture. */
   next(): void {
-    const { actions, narrator } = this.#uses;
+    const { status, actions, narrator } = this.#uses;
+    // The narrator would take the sentence under a hint for unread, and only show it again.
+    status.endHint();
     actions.withWorld((run) => {
       if (!narrator.stepsBySentence || !narrator.step(run)) {
         this.forwards("visible");
