@@ -7,6 +7,7 @@ import {
   leaderOf,
   openElected,
   openPage,
+  ready,
   replica,
   speedUp,
   test,
@@ -237,4 +238,33 @@ test("the hint about keys lasts while the focus is on the stage", async ({ share
   await tabTo(page, figure.getByRole("button", { name: "Play", exact: true }));
   await expect(sentence).toBeVisible();
   expect(await status()).toBe(before);
+});
+
+test("a figure's stage is named by its title, also before the figure is in view", async ({
+  page,
+}) => {
+  const lesson = { title: "Mine", recording: { scenario: {}, seed: 1 }, steps: [{ say: "Look." }] };
+  const recording = await call(await openElected(page), (element) => {
+    element.apply({ crash: { replica: 5 } });
+    return element.link ?? "";
+  });
+  await host(
+    page,
+    `<raft-cluster scenario="quorum" level="steps" paused></raft-cluster>
+    <raft-cluster parts="guide" scenario='${JSON.stringify(lesson)}'></raft-cluster>
+    <raft-cluster link="${recording}" level="steps"></raft-cluster>
+    <div style="height: 500vh"></div>
+    <raft-cluster scenario="failover" level="steps" paused></raft-cluster>`,
+  );
+  const stages = page.locator("raft-stage-a11y").getByRole("group");
+  await expect(stages.nth(3)).toHaveAccessibleName("Stage: A value survives a crash");
+  await expect(stages.nth(0)).toHaveAccessibleName("Stage: A put needs a majority");
+  for (const [index, name] of [
+    [1, "Stage: Mine"],
+    [2, "Stage"],
+  ] as const) {
+    await stages.nth(index).getByRole("button").first().focus();
+    await ready(page.locator("raft-cluster").nth(index));
+    await expect(stages.nth(index)).toHaveAccessibleName(name);
+  }
 });

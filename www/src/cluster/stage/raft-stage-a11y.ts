@@ -9,7 +9,7 @@ import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { clientLabel, linkState, replicaLabel } from "../../base/text/labels.js";
 import { messageText } from "../../base/text/messages.js";
-import { replicaName } from "../../base/text/names.js";
+import { labelled, replicaName } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { spokenKeys } from "../../model/core/commands.js";
@@ -37,6 +37,7 @@ export interface Item {
 
 export class RaftStageA11y extends LitElement {
   static override properties = {
+    heading: { attribute: false },
     frame: { attribute: false },
     listed: { attribute: false },
     playing: { attribute: false },
@@ -50,6 +51,8 @@ export class RaftStageA11y extends LitElement {
     shortfall: { attribute: false },
     current: { state: true },
   };
+  /** The figure's title, if it has one. */
+  declare heading: string | undefined;
   declare frame: Frame | undefined;
   /** The items and the description of the keys, for a stage that has no `frame` of the simulator. */
   declare listed: { readonly items: Item[]; readonly keys: string } | undefined;
@@ -124,7 +127,7 @@ export class RaftStageA11y extends LitElement {
       </p>
       <div
       role="group"
-      aria-label=${words.stage}
+      aria-label=${this.heading ? labelled(words.stage, this.heading) : words.stage}
       aria-describedby="keys"
       @keydown=${this.#keydown}
       @focusout=${() => this.moved(undefined)}

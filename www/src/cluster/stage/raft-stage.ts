@@ -32,6 +32,7 @@ import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
 import { StageInput } from "./stage-input.js";
 import { StoreRows } from "./store-rows.js";
+import { titleOf } from "./title.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
 const STILL_MS = 500;
@@ -291,6 +292,7 @@ export class RaftStage extends Part {
       ></canvas>
       ${this.drawn ? nothing : html`<p class="placeholder" aria-hidden="true">${stageWords.loading}</p>`}
       <raft-stage-a11y
+        .heading=${titleOf(this.controller.state)}
         .frame=${frame}
         .listed=${frame ? undefined : this.#names()}
         .playing=${playing}

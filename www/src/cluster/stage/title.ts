@@ -1,0 +1,21 @@
+/** The title by which a screen reader distinguishes the figures of a page. */
+import { translated } from "../../base/text/say.js";
+import { CORE, shippedTitles } from "../../base/wasm/load.js";
+import type { State } from "../../model/core/state.js";
+import { mayNarrateRecording } from "../../model/core/time/captions.js";
+
+/** Returns the title of the lesson or the scenario, or an empty text. */
+export function titleOf(state: State): string {
+  const { guide, run, source } = state;
+  if (guide) {
+    return translated(guide.lesson.title);
+  }
+  if (!run) {
+    // Tab reaches a figure before it has come into view, and so before its run has begun.
+    const shipped = CORE.value ? shippedTitles().find(({ name }) => name === source) : undefined;
+    return translated(shipped?.title ?? "");
+  }
+  // A run that was made by hand still has the title of the scenario with which it began.
+  const isByHand = run.recorded.length > 0 && !mayNarrateRecording(state);
+  return isByHand ? "" : translated(run.scenario.title);
+}
