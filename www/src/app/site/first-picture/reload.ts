@@ -21,12 +21,16 @@ export function keepAddressAcrossReload(): void {
     const beganMs = Date.now() - performance.now();
     // A page that was left before this load began is not the one that is reloaded: the user may be
     // retrying another link, whose first load has failed.
-    if (last && arrival?.type === "reload" && last.leftMs > beganMs - ROUNDING_MS) {
+    const isReload = last && arrival?.type === "reload" && last.leftMs > beganMs - ROUNDING_MS;
+    // A site that has moved keeps its new address. Redirects by way of another origin are not counted.
+    const hasMoved = arrival?.redirectCount || last?.path !== location.pathname;
+    if (isReload && !hasMoved) {
       history.replaceState(last.state, "", last.href);
     }
   });
   window.addEventListener("pagehide", () => {
-    const last = { href: location.href, state: history.state, leftMs: Date.now() };
+    const { href, pathname: path } = location;
+    const last = { href, path, state: history.state, leftMs: Date.now() };
     stored(() => sessionStorage.setItem(KEY, JSON.stringify(last)));
   });
 }
