@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import words from "../../../src/text/en/embed.json" with { type: "json" };
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { filesFor, SYSTEMS, type System, snippet } from "../../src/base/text/snippets.js";
 import { holdsEmbedding } from "../../src/cluster/controls/embedding-code.js";
 import { call, expect, goTo, openPage, test, view } from "../cluster.js";
@@ -26,7 +27,12 @@ async function openDialog(page: Page) {
   await use(cluster, "Embed");
   const dialog = cluster.getByRole("dialog", { name: "Embed this run" });
   const code = dialog.getByLabel("Code");
-  const paste = (text: string) => dialog.getByLabel("A figure to revise").fill(text);
+  // `fill` takes many seconds for the lines of a formatted picture.
+  const paste = (text: string) =>
+    dialog.getByLabel("A figure to revise").evaluate((field: HTMLTextAreaElement, text) => {
+      field.value = text;
+      field.dispatchEvent(new Event("input"));
+    }, text);
   return { cluster, dialog, code, paste };
 }
 
@@ -34,9 +40,6 @@ const valuesOf = (fields: Locator) =>
   fields.evaluateAll((all: HTMLTextAreaElement[]) =>
     all.filter(({ value, disabled }) => value && !disabled).map(({ value }) => value),
   );
-
-/** A picture is renewed, so only its presence is compared. */
-const withoutPicture = (code: string) => code.replace(/<svg .*<\/svg>|svg\+xml,[^"]*/, "picture");
 
 test("random captioned runs go from the dialog to the code and back without a loss", {
   tag: "@wide",
@@ -78,7 +81,7 @@ test("random captioned runs go from the dialog to the code and back without a lo
       await paste(written);
       const label = `seed ${seed}, ${system}`;
       expect(await valuesOf(fields), label).toEqual(captions);
-      expect(withoutPicture(await code.inputValue()), label).toBe(withoutPicture(written));
+      expect(await code.inputValue(), label).toBe(written);
       await expect(dialog.getByLabel("Keep my own text"), label).toHaveCount(0);
     }
   }
@@ -88,7 +91,7 @@ test("a tag keeps what was edited by hand, and a changed run keeps the words", a
   const { cluster, dialog, code, paste } = await openDialog(page);
   const pinned = saved("0.9.1/captions-and-picture.html");
   await paste(pinned);
-  expect(withoutPicture(await code.inputValue())).toBe(withoutPicture(pinned));
+  expect(await code.inputValue()).toBe(pinned);
   await dialog.getByLabel(/^Caption 4/).fill("R2 is gone.");
   await expect(code).toHaveValue(/<p>.* R2 is gone\. /);
 
@@ -99,7 +102,7 @@ test("a tag keeps what was edited by hand, and a changed run keeps the words", a
     .replace('"from_us":500000', '"title":"A put","about":["client"],"from_us":500000')
     .replace(/<p>.*<\/p>/, content);
   await paste(`A <raft-cluster> follows.\n\n${edited}`);
-  expect(withoutPicture(await code.inputValue())).toBe(withoutPicture(edited));
+  expect(await code.inputValue()).toBe(edited);
 
   await dialog.getByRole("button", { name: "Close" }).click();
   await goTo(cluster, 800_000);
@@ -111,6 +114,42 @@ test("a tag keeps what was edited by hand, and a changed run keeps the words", a
     "R2 crashes.",
     "R3 becomes the leader of term 2.",
   ]);
+});
+
+test("a pasted picture stays until the run changes, or its box is ticked anew", async ({
+  page,
+}) => {
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const pinned = saved("0.9.1/captions-and-picture.html");
+  const old = /<svg .*<\/svg>/.exec(pinned)?.[0].replace("<rect", '<rect id="old"') ?? "";
+  const pictures = async () => (await code.inputValue()).match(/<svg .*?<\/svg>/g);
+  const outside = async (act: (element: RaftCluster) => unknown) => {
+    await page.keyboard.press("Escape");
+    await call(cluster, act);
+    await use(cluster, "Embed");
+  };
+  // A formatter puts attributes, elements and texts on lines of their own.
+  const formatted = old.replace(/" (?=[\w-]+=)/g, '"\n  ').replaceAll(">", "\n>\n");
+  await paste(pinned.replace(/<svg .*<\/svg>/, formatted.replaceAll("/\n>", "\n/>")));
+  await dialog.getByLabel(/^Caption 4/).fill("R2 is gone.");
+  await expect(code).toHaveValue(/<p>.* R2 is gone\. /);
+  expect(await pictures()).toEqual([old]);
+
+  await dialog.getByRole("combobox").selectOption("mdx");
+  await paste(await code.inputValue());
+  await dialog.getByRole("combobox").selectOption("html");
+  await expect(dialog.getByText(words.pasted_picture)).toBeVisible();
+  expect(await pictures()).toEqual([old]);
+
+  const renewed = [expect.not.stringContaining('id="old"')];
+  await outside((element) => element.apply({ crash: { replica: 5 } }));
+  expect(await pictures()).toEqual(renewed);
+  await outside(({ controller }) => controller.undo());
+  expect(await pictures()).toEqual([old]);
+  await dialog.getByLabel("Include a picture").uncheck();
+  await dialog.getByLabel("Include a picture").check();
+  await expect(dialog.getByText(words.pasted_picture)).toHaveCount(0);
+  expect(await pictures()).toEqual(renewed);
 });
 
 test("older code and plain tags open, and a text that can't be read changes nothing", async ({

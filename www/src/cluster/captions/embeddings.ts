@@ -55,6 +55,11 @@ export class Embeddings {
     this.#layout = layoutOf(controller.state);
   }
 
+  /** The picture that the figure had, if it still belongs to the run. */
+  get pastedPicture(): string | undefined {
+    return this.#isUnchanged ? this.#original?.picture : undefined;
+  }
+
   atMoment(): Embedding {
     return { ...this.#common(false), link: `#${this.#fragment}` };
   }
@@ -62,11 +67,8 @@ export class Embeddings {
   fromStart(): Embedding {
     const original = this.#original;
     const embedding = { ...this.#common(false), link: this.#startLink(this.#recording) };
-    const isUnchanged =
-      original &&
-      firstDifferenceUs(original.actions, this.#recording.interventions ?? []) === Infinity;
     // A scenario's name or JSON is easier to read and to edit than a link.
-    return isUnchanged && !original.isLesson && !isLink(original.source)
+    return original && this.#isUnchanged && !original.isLesson && !isLink(original.source)
       ? { ...embedding, scenario: original.source }
       : embedding;
   }
@@ -88,6 +90,12 @@ export class Embeddings {
     };
   }
 
+  /** True if the run has exactly the actions of the pasted figure. */
+  get #isUnchanged(): boolean {
+    const { interventions = [] } = this.#recording;
+    return firstDifferenceUs(this.#original?.actions ?? [], interventions) === Infinity;
+  }
+
   #common(isLesson: boolean) {
     const original = this.#original;
     const given = original?.attributes;
@@ -96,7 +104,7 @@ export class Embeddings {
     const attributes: Attributes = isSameKind && given ? given : Object.fromEntries(others);
     return {
       about: this.#about,
-      picture: this.#picture,
+      picture: this.pastedPicture ?? this.#picture,
       attributes,
       hasOwnPlayback: isSameKind && given !== undefined,
       content: original?.keepsContent ? original.content : undefined,

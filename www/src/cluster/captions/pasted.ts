@@ -10,7 +10,8 @@ export interface Pasted {
   readonly attributes?: Attributes;
   /** The markup between the tags, as it was written, without the dialog's picture. */
   readonly content?: string | undefined;
-  readonly hasPicture?: boolean;
+  /** The dialog's picture, as SVG on one line. */
+  readonly picture?: string | undefined;
   readonly frame?: Frame;
   /** The publishing systems that have code of this form, the likeliest first. */
   readonly systems?: readonly System[];
@@ -20,9 +21,9 @@ export interface Pasted {
 
 const START_TAG = /^<(?:"[^"]*"|'[^']*'|[^'">]+(?=['">]))*>/;
 const END_TAG = /<\/raft-cluster\s*>/i;
-/** The dialog writes its picture on one line. */
+/** The dialog's picture, in which a formatter may have broken the lines. For MDX, it is in an image's address. */
 const PICTURE =
-  /^<(?:svg xmlns="[^"]*"[^>]* role="img".*<\/svg>|img src="data:image\/svg\+xml,[^>]*>)/;
+  /^(?:<svg\s+xmlns=[^>]*\srole="img"\s+aria-label=.*?<\/svg\s*>|<img\s+src=(["'])data:image\/svg\+xml,(%3Csvg.*?)\1[^>]*>)/s;
 const FENCE = /^ *(?:```|~~~).*$/m;
 const FRAME_PAGE = /(player|frame|embed)\.html$/;
 const ADDRESS = /[?&](scenario|level|controls|parts)=|(player|frame|embed)\.html[?#]/;
@@ -76,17 +77,27 @@ function tagIn(text: string): Pasted | undefined {
     throw new Error(words.incomplete);
   }
   const inner = after === undefined ? undefined : markup.slice(start.length).trim();
-  const hasPicture = PICTURE.test(inner ?? "");
-  const content = inner?.replace(PICTURE, "").trim();
-  const isMdx = start.includes(' paused=""') || (hasPicture && inner?.startsWith("<img"));
+  const [drawn, , encoded] = PICTURE.exec(inner ?? "") ?? [];
+  const content = inner?.slice(drawn?.length).trim();
+  const isMdx = start.includes(' paused=""') || encoded !== undefined;
   return {
     ...withSource(attributesOf(element)),
     // The dialog leaves out the paragraph below some pictures.
-    content: hasPicture && content === "" ? undefined : content,
-    hasPicture,
+    content: drawn && content === "" ? undefined : content,
+    picture: encoded ? decodeURIComponent(encoded) : drawn && onOneLine(drawn),
     systems: isMdx ? ["mdx"] : systemsAfter(before),
     tagCount: tags.length,
   };
+}
+
+/** Takes out the line breaks of a formatter. Only those between two words or attributes stand for a space. */
+function onOneLine(svg: string): string {
+  return svg
+    .split("\n")
+    .map((line) => line.trim())
+    .join("\n")
+    .replace(/>\n|\n(?=<|\/?>)/g, (found) => found.trim())
+    .replaceAll("\n", " ");
 }
 
 function systemsAfter(text: string): readonly System[] {

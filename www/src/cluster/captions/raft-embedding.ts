@@ -143,9 +143,15 @@ class RaftEmbedding extends Part {
     </label>`;
     // A caption that was edited by hand can't be distinguished from an edited paragraph.
     const mayBeStale = original?.keepsContent && embedding?.lesson;
+    const redraw = this.#change(() => {
+      if (original) {
+        original.picture = undefined;
+      }
+    });
     return html`${original?.content === undefined ? nothing : own}
       ${mayBeStale ? html`<p class="own muted">${words.other_content}</p>` : nothing}
-      ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding}></raft-snippet>`}`;
+      ${this.#shown?.embeddings.pastedPicture ? html`<p class="own muted">${words.pasted_picture}</p>` : nothing}
+      ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding} .pictureToggled=${redraw}></raft-snippet>`}`;
   }
 
   #earlier(project: Project) {

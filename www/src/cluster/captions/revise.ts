@@ -52,11 +52,12 @@ export function reopen(controller: Controller, project: Project): void {
   if (seen && controller.open(seen.recording)) {
     Work.of(controller).begin(project);
     pauseAt(controller, seen.nowUs);
+    choicesIn(controller).pictured ||= project.original?.picture !== undefined;
   }
 }
 
 function open(controller: Controller, pasted: Pasted): void {
-  const { attributes, content, hasPicture = false, systems } = pasted;
+  const { attributes, content, picture, systems } = pasted;
   if (BUILT_IN.test(pasted.source)) {
     throw new Error(words.no_run);
   }
@@ -95,7 +96,7 @@ function open(controller: Controller, pasted: Pasted): void {
   });
   work.kind = lesson ? "captions" : isAtMoment ? "moment" : "start";
 
-  // At the end, the renewed picture has full logs, and a further action displaces no caption.
+  // At the end, a new picture has full logs, and a further action displaces no caption.
   const endUs = lesson
     ? lastShownUs(work.draftFor(run).given?.steps ?? [])
     : inCopy(
@@ -109,7 +110,7 @@ function open(controller: Controller, pasted: Pasted): void {
     controller.showAs(layout);
   }
   const choices = choicesIn(controller);
-  choices.pictured = hasPicture;
+  choices.pictured = picture !== undefined;
   if (systems?.[0] && !systems.includes(choices.system)) {
     choices.system = systems[0];
   }

@@ -17,6 +17,8 @@ export interface Original extends Pasted {
   readonly actions: readonly Intervention[];
   /** True if the tag's content is copied as it is. Only content that its author has edited is kept in `content`. */
   keepsContent: boolean;
+  /** The pasted picture, until its author ticks or unticks its box. */
+  picture?: string | undefined;
 }
 
 /** Everything that belongs to one run. */

@@ -31,8 +31,13 @@ import { shared } from "../ui/styles/shared.css.js";
 const ADDRESS_MAX = 8000;
 
 export class RaftSnippet extends Part {
-  static override properties = { embedding: { attribute: false } };
+  static override properties = {
+    embedding: { attribute: false },
+    pictureToggled: { attribute: false },
+  };
   declare embedding: Embedding;
+  /** Called when the author ticks or unticks the picture's box. */
+  declare pictureToggled: (() => void) | undefined;
 
   static override styles = [
     shared,
@@ -113,6 +118,7 @@ export class RaftSnippet extends Part {
 
   readonly #choosePicture = (event: Event) => {
     choicesIn(this.controller).pictured = (event.target as HTMLInputElement).checked;
+    this.pictureToggled?.();
     this.requestUpdate();
   };
 
