@@ -148,6 +148,17 @@ test("an election that the reader starts against a working leader is told in ful
   );
 });
 
+test("a replica that was made to time out before “Play” is not its own rival", ({ lab }) => {
+  const timeOut = { time_out: { replica: 4 } };
+  const campaign = { kind: "campaign", candidate: 4, rivals: [] };
+  begin(lab);
+  lab.apply(timeOut);
+  lab.reload();
+  expect(read(lab, "campaign").at(-1)?.fact).toMatchObject(campaign);
+  begin(lab, { seed: 1, actions: [{ at_us: 0, do: timeOut }] }, 0);
+  expect(read(lab, "campaign").at(-1)?.fact).toMatchObject(campaign);
+});
+
 test("more elections are forecast only if no replica can win", ({ lab }) => {
   const [hopeless, hopeful] = [true, false].map((isCut) => {
     begin(lab);

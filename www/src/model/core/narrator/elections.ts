@@ -163,7 +163,7 @@ export class Elections {
       return [{ kind: "pre_vote", candidate }];
     }
     const rivals = view.replicas
-      .filter((it) => it.role === "candidate" && it.term === term)
+      .filter((it) => it.id !== candidate && it.role === "candidate" && it.term === term)
       .map(({ id }) => id)
       .filter((id) => this.#followed.get(id) === term && isViable(view, id))
       .filter((id) => !this.#isBrief || this.#canWin(view, id));
