@@ -112,6 +112,21 @@ test("under captions, a request's hops, votes and repairs each take about a seco
   expect(put).not.toHaveProperty("heartbeat");
 });
 
+test("under a caption, a handover's message is slow too, although no sentence would follow it", ({
+  lab,
+}) => {
+  const times = spotlightMs(lab, {
+    replicas: 3,
+    seed: 1,
+    actions: [{ at_us: 1_000_000, do: { transfer_leadership: {} } }],
+    story: [
+      { say: "The leader hands over.", at_us: 1_000_000 },
+      { say: "Its successor leads.", on: "leader_elected" },
+    ],
+  });
+  expect(times.timeout_now).toBeGreaterThanOrEqual(800);
+});
+
 test("a workload's messages are not followed, but its cluster's votes are", ({ lab }) => {
   const times = spotlightMs(lab, "leader-crash");
   expect(times.request_vote).toBeGreaterThanOrEqual(800);

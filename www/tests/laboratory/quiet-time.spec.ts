@@ -213,6 +213,22 @@ test("a replay at a figure's end returns to the rest, so a later request is answ
   expect(controller.session.awaited).toBe(false);
 });
 
+test("a figure whose request is stuck ends, unless a script awaits the answer", ({ lab }) => {
+  const { controller } = lab;
+  controller.narrator.room = FIGURE;
+  const ends = (ask: () => unknown) => {
+    const actions = [1, 2].map((replica) => ({ at_us: 0, do: { crash: { replica } } }));
+    play(lab, { replicas: 3, seed: 1, actions });
+    ask();
+    // A script's request keeps any figure from ending, until the reader steps or acts.
+    controller.narrator.on("act");
+    wait(lab, 90, () => !controller.playing);
+    return Boolean(controller.state.hasEnded);
+  };
+  expect(ends(() => controller.apply({ request: { operation: PUT } }, "host"))).toBe(true);
+  expect(ends(() => controller.ask(PUT, undefined, "host"))).toBe(false);
+});
+
 test("a figure that a bug keeps from electing a leader goes on to its halt", ({ lab }) => {
   const { controller } = lab;
   controller.narrator.room = FIGURE;

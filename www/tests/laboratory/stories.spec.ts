@@ -240,6 +240,26 @@ test("“Undo” forgets only the sentences after the undone action", ({ lab }) 
   expect(kinds(put(lab))).toMatch(/^request .* no_op$/);
 });
 
+test("a new branch keeps the sentences of its past, and another branch lists none of them", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  begin(lab);
+  put(lab);
+  const { shown: first } = lab.simulation.branches();
+  const { now_us: forkUs } = lab.view;
+  const past = toldKinds(lab) ?? [];
+  lab.goTo(forkUs + 1_000_000);
+  lab.apply({ crash: { replica: 5 } });
+  lab.goTo(forkUs);
+  after(lab, CRASH, "elected");
+  expect(toldKinds(lab)).toEqual([...past, "fault", "campaign", "vote", "elected"]);
+  controller.time.seek({ branch: first, to: { time_us: forkUs + 900_000 } });
+  lab.awaitSeek();
+  expect(lab.view.leader).toBe(CRASH.crash.replica);
+  expect(toldKinds(lab) ?? []).not.toContain("fault");
+});
+
 test("a request that a follower will redirect does not take the usual route", ({ lab }) => {
   const { requests } = lab.controller;
   begin(lab);
