@@ -34,7 +34,7 @@ export async function anyHost({ seed, steps }) {
 
   let trail = "";
   const frowned = /null pointer|recursive|rust|unreachable|stale object|undefined|not a function/i;
-  const usual = ["NoWorldError", "SimulationError"];
+  const usual = ["GaveUpError", "NoWorldError", "SimulationError"];
   const judge = (/** @type {unknown} */ error, /** @type {string} */ doing) => {
     const { name, message } = /** @type {Error} */ (error);
     note(name);

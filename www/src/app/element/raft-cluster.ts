@@ -326,8 +326,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   /**
    * Writes `value` under `key` as client 1, and waits for the answer in virtual time. Before
    * `raft-ready`, it first waits for the world to start. Rejects with a `SimulationError` if the
-   * request is refused, with a `NoWorldError` if the world is closed before it answers, and with a
-   * `CoreError` if the core fails.
+   * request is refused, with a `GaveUpError` if the client gives up, with a `NoWorldError` if the
+   * world is closed before it answers, and with a `CoreError` if the core fails.
    */
   put(key: string, value: string): Promise<Answer> {
     return this.ask({ put: { key, value } });

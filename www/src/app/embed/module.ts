@@ -20,7 +20,7 @@ export type {
   Simulation,
   View,
 } from "../../../pkg/raftarium.js";
-export { CoreError, NoWorldError } from "../../base/wasm/errors.js";
+export { CoreError, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 export type { RaftStepDetail } from "../../features/authoring/story/raft-story.js";
 export type { Activity, By, CameOfIt, Did, Statement } from "../../model/core/activity.js";
 export type { Failure, RaftClusterEventMap } from "../../model/core/events.js";

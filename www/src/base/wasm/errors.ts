@@ -8,6 +8,17 @@ export class NoWorldError extends Error {
   override readonly name = "NoWorldError";
 }
 
+/** The reason for a rejected request whose client has used up `clients.attempts_max` without an answer. */
+export class GaveUpError extends Error {
+  override readonly name = "GaveUpError";
+
+  constructor() {
+    super(
+      "The client gave up without an answer. The command may have taken effect, or may still take effect.",
+    );
+  }
+}
+
 /** Thrown when the core fails during a call, which indicates a bug in Raftarium. */
 export class CoreError extends Error {
   override readonly name = "CoreError";

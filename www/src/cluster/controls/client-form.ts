@@ -17,7 +17,7 @@ import {
   readModeOf,
 } from "../../base/text/read-modes.js";
 import { say } from "../../base/text/say.js";
-import { NoWorldError } from "../../base/wasm/errors.js";
+import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import type { State } from "../../model/core/state.js";
 import { choiceField, select } from "../ui/fields.js";
 import { focusPath, restoreFocus } from "../ui/focus.js";
@@ -271,8 +271,10 @@ export class RaftClientForm extends Part {
     try {
       await controller.requests.submit(operation, { target, reads });
     } catch (error) {
-      // After a move in time or to another run, the form shows that moment's request.
-      if (!(error instanceof NoWorldError && controller.run)) {
+      // The form reads from the run that its client gave up, or which request belongs to a new moment.
+      const isShownByRun =
+        error instanceof GaveUpError || (error instanceof NoWorldError && controller.run);
+      if (!isShownByRun) {
         this.refusal = () => sentenceCase(shownError(error));
         controller.narrator.voice.say(shownError(error));
       }

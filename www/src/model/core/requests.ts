@@ -6,7 +6,7 @@ import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
 import { shownError } from "../../base/text/failures.js";
 import { answerText, operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import { errorText, NoWorldError } from "../../base/wasm/errors.js";
+import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -208,7 +208,8 @@ export class Requests {
       },
       (error) => {
         // A move in time or to another run abandons the request, which is no failure.
-        if (!(error instanceof NoWorldError)) {
+        // If the client gives up, the run's own notice says so.
+        if (!(error instanceof NoWorldError || error instanceof GaveUpError)) {
           status.show(shownError(error));
         }
       },

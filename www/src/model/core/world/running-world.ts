@@ -12,7 +12,12 @@ import type {
   SeekRequest,
 } from "../../../../pkg/raftarium.js";
 import { Simulation } from "../../../../pkg/raftarium.js";
-import { CoreError, isSimulationError, NoWorldError } from "../../../base/wasm/errors.js";
+import {
+  CoreError,
+  GaveUpError,
+  isSimulationError,
+  NoWorldError,
+} from "../../../base/wasm/errors.js";
 import {
   CORE,
   type DeepRequired,
@@ -322,8 +327,8 @@ export class RunningWorld {
 
   /**
    * Returns a promise of the answer to the request that the user has just made. Answering takes
-   * virtual time, so no answer arrives while the world is paused. Rejects if the world is closed
-   * first, or jumps to a moment at which the request can no longer be answered.
+   * virtual time, so no answer arrives while the world is paused. Rejects if the client gives up,
+   * or if the world is closed or jumps to a moment at which the request can no longer be answered.
    */
   answerTo(sequence: number): Promise<Answer> {
     const event = this.now.events;
@@ -354,8 +359,8 @@ export class RunningWorld {
   }
 
   /**
-   * Removes and returns the notices that the world has produced since the last call. Also resolves
-   * the pending requests that those notices answer.
+   * Removes and returns the notices that the world has produced since the last call. Also settles
+   * the pending requests that end in those notices.
    */
   takeNotices(): Notice[] {
     const notices = this.enter((world) => world.notices());
@@ -458,7 +463,7 @@ export class RunningWorld {
     return progress;
   }
 
-  /** Resolves the pending requests that are answered by these notices. */
+  /** Settles the pending requests that are answered or given up in these notices. */
   #answer(notices: readonly Notice[]): void {
     for (const { what } of notices) {
       // ANCHOR: answer
@@ -468,6 +473,11 @@ export class RunningWorld {
         this.#pending.delete(sequence);
       }
       // ANCHOR_END: answer
+      if ("gave_up" in what && what.gave_up.client === PERSON) {
+        const { sequence } = what.gave_up;
+        this.#pending.get(sequence)?.reject(new GaveUpError());
+        this.#pending.delete(sequence);
+      }
     }
   }
 

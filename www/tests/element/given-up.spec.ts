@@ -1,0 +1,95 @@
+/** A request whose client gives up is rejected, and only its caller hears of an error. */
+import type { Scenario } from "../../pkg/raftarium.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { expect } from "../cluster.js";
+import { type Laboratory, test } from "../laboratory/model.js";
+import { host } from "./host-page.js";
+
+const PUT = { put: { key: "x", value: "1" } };
+/** No replica leads yet, so the only attempt of a request at the start fails. */
+const ONE_ATTEMPT: Scenario = { replicas: 3, seed: 1, clients: { attempts_max: 1 } };
+const GAVE_UP = { name: "GaveUpError", message: expect.stringContaining("may still take effect") };
+
+/** Asks as a script, and returns a function that gives the answer, the error or "pending". */
+function ask({ controller }: Laboratory): () => Promise<unknown> {
+  const outcome = controller.ask(PUT, undefined, "host").catch((error: unknown) => error);
+  return () => Promise.race([outcome, new Promise((resolve) => setTimeout(resolve, 0, "pending"))]);
+}
+
+const MOVES: Record<string, (lab: Laboratory) => void> = {
+  plays: (lab) => lab.playUntil(() => lab.view.now_us >= 1_000_000),
+  jumps: (lab) => lab.goTo(1_000_000),
+};
+for (const [name, move] of Object.entries(MOVES)) {
+  test(`a request is rejected when the run ${name} past its last attempt`, async ({ lab }) => {
+    lab.open(ONE_ATTEMPT);
+    const outcome = ask(lab);
+    move(lab);
+    expect(await outcome()).toMatchObject(GAVE_UP);
+    expect(lab.controller.session.awaited).toBe(false);
+  });
+}
+
+test("a request waits on when another is given up, by its own client or by another", async ({
+  lab,
+}) => {
+  lab.open({ ...ONE_ATTEMPT, clients: { attempts_max: 1, request_timeout_us: 0 } });
+  const [first, second] = [ask(lab), ask(lab)];
+  lab.playUntil(() => lab.view.clients[0]?.current?.sequence === 2);
+  // The answer to the second request is lost, and the client has no timeout.
+  lab.apply({ leave: { client: 1 } });
+  for (const _ of [1, 2]) {
+    lab.apply({ request: { client: 2, operation: PUT } });
+  }
+  lab.playUntil(() => lab.view.now_us >= 1_000_000);
+  expect([await first(), await second()]).toMatchObject([GAVE_UP, "pending"]);
+});
+
+test("without a form, a given-up get adds nothing to the status line", async ({ lab }) => {
+  lab.open(ONE_ATTEMPT);
+  lab.controller.requests.getHere(1);
+  lab.playUntil(() => lab.view.now_us >= 1_000_000);
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(lab.controller.state.statusLine).toBeUndefined();
+});
+
+test("the form says that its user gave up, and a dropped promise raises no error", async ({
+  sharedPage: page,
+}) => {
+  const scenario = JSON.stringify(ONE_ATTEMPT);
+  const cluster = await host(page, `<raft-cluster scenario='${scenario}' paused></raft-cluster>`);
+  await cluster.evaluate((element: RaftCluster) => {
+    // The fixture fails the test at a logged error, or at an unhandled rejection.
+    element.addEventListener("raft-error", ({ detail }) => console.error(detail.message));
+    void element.put("y", "2");
+  });
+  const form = cluster.locator("raft-client-form");
+  await form.getByRole("button", { name: "Put" }).click();
+  await cluster.evaluate((element: RaftCluster) => element.goTo(1000));
+  await expect(form.locator("output")).toHaveText(/^you give up on .*x.*1/i);
+});
+
+test("a frame reports the error to its parent", async ({ page, baseURL }) => {
+  await page.route("**/notes.html", (route) =>
+    route.fulfill({ contentType: "text/html", body: '<link rel="icon" href="data:,"><iframe>' }),
+  );
+  await page.goto("notes.html");
+  const { origin } = new URL(baseURL ?? "");
+  const query = new URLSearchParams({ origin, scenario: JSON.stringify(ONE_ATTEMPT), paused: "" });
+  const reply = await page.evaluate(
+    (address) =>
+      new Promise((resolve) => {
+        document.querySelector("iframe")?.setAttribute("src", address);
+        addEventListener("message", ({ source, data }) => {
+          if (data.event === "raft-ready") {
+            source?.postMessage({ raftarium: 1, id: "put", call: "put", args: ["x", "1"] });
+            source?.postMessage({ raftarium: 1, call: "play" });
+          } else if (data.id === "put") {
+            resolve(data);
+          }
+        });
+      }),
+    `player.html?${query}`,
+  );
+  expect(reply).toMatchObject({ error: GAVE_UP });
+});
