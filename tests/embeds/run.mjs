@@ -356,6 +356,14 @@ const SYSTEMS = {
     },
     more: (browser, address) => checkStoreInBrowser(browser, address, join(work, "store.png")),
   },
+  vitest: {
+    needs: "node",
+    build(site) {
+      installPackage(site);
+      // Nothing here measures time, and a busy machine may be slow.
+      run(site, node("vitest"), "run", "--environment", "jsdom", "--testTimeout", "120000");
+    },
+  },
   webpack: {
     needs: "node",
     build(site) {

@@ -4,5 +4,7 @@ import { XzReadableStream } from "xz-decompress";
 
 export async function fetchCore(): Promise<Response> {
   const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
-  return new Response(new XzReadableStream(new Blob([bytes]).stream()));
+  // The `Blob` of jsdom, in which users test their pages, has no `stream`.
+  const stream = new Response(bytes).body as ReadableStream<Uint8Array>;
+  return new Response(new XzReadableStream(stream));
 }
