@@ -1,6 +1,7 @@
 //! A cluster with the world around it, driven by JavaScript.
 
 use js_sys::{Float64Array, Reflect};
+use raftarium_input::plain::echo;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::kv::{ClientId, Operation};
 use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
 use crate::sim::notice::Notice;
-use crate::sim::scenario::{self, ReadMode, Ruled, Scenario, Shipped};
+use crate::sim::scenario::{self, ReadMode, Ruled, Scenario, ScenarioError, Shipped};
 use crate::sim::view::{MessageDetail, MessageKind, MessageView, PairView, ReplicaDetail, View};
 use crate::sim::{BranchId, Compare, Recording, SeekRequest, SeekTo, Timeline, Tracing, World};
 
@@ -146,7 +147,7 @@ impl Simulation {
         self.timeline.world().why_idle(flaw).map(str::to_owned)
     }
 
-    /// The kind of the next event, if it is due at `until_us` or before.
+    /// The kind of the next event, if it is due at `until_us` or before. Pass `Infinity` for any time.
     #[wasm_bindgen(js_name = nextDue)]
     pub fn next_due(&self, until_us: f64) -> Due {
         match self.timeline.next_due() {
@@ -245,13 +246,14 @@ impl Simulation {
     }
 
     /// Makes a client request an operation. The default is client 1. A read is served in the mode `reads`, or
-    /// else as the protocol's settings say. Returns the request's sequence number in the client's session,
-    /// which identifies its answer.
+    /// else as the protocol's settings say. Returns the request's sequence number in the client's session.
+    /// Each client counts from 1, so an `answered` notice belongs to this request only if both its `client`
+    /// and its `sequence` match.
     pub fn request(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Operation")] operation: &JsValue,
-        client: Option<f64>,
-        #[wasm_bindgen(unchecked_param_type = "ReadMode | undefined | null")] reads: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number | null")] client: Option<f64>,
+        #[wasm_bindgen(unchecked_optional_param_type = "ReadMode | null")] reads: &JsValue,
     ) -> Result<f64, JsValue> {
         let text = json_text(operation, "operation", Action::JSON_BYTES_MAX)?;
         let operation: Operation =
@@ -391,6 +393,10 @@ fn timeline(text: &str, seed: Option<u64>, fresh_seed: Option<u64>) -> Result<Ti
         rules,
     } = match Shipped::by_name(text) {
         Some(shipped) => Ruled::plain(Document::Scenario(Box::new(shipped.scenario()))),
+        None if looks_like_name(text) => {
+            let reason = format!("there is no built-in scenario `{}`", echo(text));
+            return Err(scenario_error(ScenarioError::new("", reason)));
+        }
         None => Document::read_with_rules(text).map_err(|error| source_error(text, error))?,
     };
     let mut recording = match document {
@@ -429,6 +435,14 @@ fn timeline(text: &str, seed: Option<u64>, fresh_seed: Option<u64>) -> Result<Ti
         timeline.seek(request).map_err(refused)?;
     }
     Ok(timeline)
+}
+
+/// True if a text consists of words, so that it was not meant as JSON or as a link.
+fn looks_like_name(text: &str) -> bool {
+    let is_in_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-_ ".contains(&byte);
+    text.starts_with(|first: char| first.is_ascii_alphabetic())
+        && text.bytes().all(is_in_name)
+        && !matches!(text.trim_end(), "null" | "true" | "false")
 }
 
 /// A message as the numbers of [`MessageField`].

@@ -80,6 +80,10 @@ pub(super) fn js_number(integer: u64) -> f64 {
 
 /// Checks that a number is an integer from 0 to 2^53 − 1, and converts it.
 pub(super) fn whole(number: f64, name: &str) -> Result<u64, JsValue> {
+    // JavaScript passes a forgotten argument as `NaN`.
+    if number.is_nan() {
+        return Err(argument(name, "this is missing, or is not a number"));
+    }
     let max = js_number(NUMBER_MAX);
     if number.fract() != 0.0 || !(0.0..=max).contains(&number) {
         let reason = format!(

@@ -61,3 +61,16 @@ test("a getter may throw, call its object or free it", () => {
   simulation.apply(withGetter({}, "crash", () => ({ replica: simulation.seed })));
   assert.equal(simulation.view().replicas[0].status, "crashed");
 });
+
+test("a mistyped scenario name and a forgotten argument are reported as that", () => {
+  const error = { name: "SimulationError", code: "scenario", path: "scenario" };
+  for (const name of ["failovr", "figure 8", "Failover"]) {
+    assert.throws(() => new Simulation(name), { ...error, message: new RegExp(`no built-in scenario .${name}`) });
+  }
+  for (const text of ["", "null", "replicas: 3", '{ "replicas": 3']) {
+    assert.throws(() => new Simulation(text), { ...error, message: /^(?!.*built-in)/ });
+  }
+  const simulation = new Simulation("failover");
+  assert.throws(() => simulation.store(1), { code: "argument", path: "limit", message: /missing/ });
+  assert.throws(() => simulation.store(1, 0.5), { code: "argument", path: "limit", message: /0\.5/ });
+});
