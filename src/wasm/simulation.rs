@@ -205,6 +205,9 @@ impl Simulation {
     /// which must not exceed 100,000. Returns the number of events run. This replaces three calls per event
     /// when single events are not watched. If a recording can't be replayed, the call throws after running
     /// the events before the error.
+    ///
+    /// `notices` loses the notices of all but the newest 1,000 events. To see every notice, run fewer events
+    /// in each call.
     #[wasm_bindgen(js_name = proceedUntil)]
     pub fn proceed_until(&mut self, until_us: f64, most_events: f64) -> Result<f64, JsValue> {
         let until_us = whole(until_us, "until_us")?;

@@ -31,6 +31,7 @@ import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
 import { serve } from "./serve.mjs";
+import { checkSimulationGuide, checkSimulationPage } from "./simulation-guide.mjs";
 import { findsLateSteps, presents, prints } from "./slides.mjs";
 import { checkSolutions } from "./solutions.mjs";
 import { checkStore, checkStoreInBrowser } from "./store.mjs";
@@ -355,6 +356,16 @@ const SYSTEMS = {
       checkStore(site, run);
     },
     more: (browser, address) => checkStoreInBrowser(browser, address, join(work, "store.png")),
+  },
+  // The programs and the page of the guide to `Simulation`.
+  simulation: {
+    needs: "node",
+    from: "store",
+    build(site) {
+      installPackage(site);
+      checkSimulationGuide(site);
+    },
+    more: (browser, address, site) => checkSimulationPage(browser, address, site, join(work, "simulation.png")),
   },
   vitest: {
     needs: "node",

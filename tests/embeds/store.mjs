@@ -5,13 +5,11 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { env, execPath } from "node:process";
-import { fileURLToPath } from "node:url";
 import { useStoreExample } from "../../www/tests/store-example.mjs";
+import { blockWith, inCheckout } from "./manual-blocks.mjs";
 
 // VitePress brings esbuild and Vue.
 const ESBUILD = "../node_modules/vitepress/node_modules/.bin/esbuild";
-
-const inCheckout = (/** @type {string} */ path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
 /** @typedef {(cwd: string, program: string, ...args: string[]) => void} Run Runs a program, and throws if it fails. */
 
@@ -45,9 +43,6 @@ export function checkStore(site, run) {
   writeFileSync(join(site, "elect.mjs"), blockWith("../../README.md", "new Node"));
   const printed = execFileSync(execPath, ["elect.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
   assert.match(printed, /^Node [012] is the leader/);
-  writeFileSync(join(site, "simulate.mjs"), blockWith("simulation.md", "new Simulation"));
-  const simulated = execFileSync(execPath, ["simulate.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
-  assert.equal(simulated, blockWith("simulation.md", "answer: written"));
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
   checkTypes(site, run);
@@ -82,12 +77,6 @@ export async function checkStoreInBrowser(browser, address, picture) {
   await page.evaluate((script) => import(script).then(() => {}), `${address}out/core.js`);
   assert.deepEqual(errors, []);
   await page.close();
-}
-
-/** Returns the first code block of a page of the manual that contains `words`. @type {(page: string, words: string) => string} */
-function blockWith(page, words) {
-  const blocks = readFileSync(inCheckout(`docs/src/${page}`), "utf8").matchAll(/```\w+\n(.*?)```/gs);
-  return [...blocks].find(([, code]) => code.includes(words))?.[1] ?? assert.fail(`${page} has no block with ${words}`);
 }
 
 /**
