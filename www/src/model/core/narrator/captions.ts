@@ -9,7 +9,7 @@ import {
   type Reporter,
   timeoutsUs,
 } from "./facts.js";
-import { captionsEndUs } from "./plot.js";
+import { lastCaptionExpiresUs } from "./plot.js";
 import { captionParts } from "./sentences.js";
 
 /** A caption that does not fit is divided into parts of at most one of these numbers of words. */
@@ -31,7 +31,7 @@ export class CaptionReporter implements Reporter {
     this.steps = steps;
     this.#run = run;
     this.#fits = fits;
-    this.endUs = captionsEndUs(steps, run);
+    this.endUs = lastCaptionExpiresUs(steps, run);
   }
 
   /** Begins after a caption that is on screen already, by default the latest one. Returns that caption. */
@@ -54,7 +54,7 @@ export class CaptionReporter implements Reporter {
     const { world, view } = change;
     for (const reached = world.story().length; this.#next < reached; this.#next += 1) {
       this.#due.push(...this.#partsOf(this.#next));
-      this.endUs = captionsEndUs(this.steps, this.#run);
+      this.endUs = lastCaptionExpiresUs(this.steps, this.#run);
     }
     this.isOver = view.now_us >= this.endUs;
     this.stopsUs = [...timeoutsUs(view), this.steps[this.#next]?.at_us ?? this.endUs];

@@ -16,7 +16,7 @@ import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
 import { marksIn, marksOf } from "./kinds.js";
 import type { NarratorRoom } from "./narrator.js";
-import { captionsEndUs } from "./plot.js";
+import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
 import { factText, outcomeText } from "./sentences.js";
 
@@ -131,7 +131,7 @@ function authorsText(state: State, run: RunningWorld, view: View): string | unde
     return holds && story && narrationSeed(run) === undefined ? translated(story) : undefined;
   }
   const steps = captionsAt(state, view.events);
-  const endUs = captionsEndUs(steps, run);
+  const endUs = lastCaptionExpiresUs(steps, run);
   const isOvertaken = state.journal.some(({ atUs, isMilestone }) => isMilestone && atUs >= endUs);
   if (steps.length === 0 || isOvertaken) {
     return undefined;

@@ -29,7 +29,7 @@ export function captionGoal(steps: readonly StoryStep[], run: RunningWorld): Goa
   }
   const reached = run.call("story");
   const next = steps[reached.length];
-  let us = next ? (next.at_us ?? 0) : captionsEndUs(steps, run);
+  let us = next ? (next.at_us ?? 0) : lastCaptionExpiresUs(steps, run);
   if (next?.on) {
     us = Math.max(us, reached.at(-1)?.at_us ?? 0, ...actionsUs(run).slice(-1)) + EVENT_US_MAX;
   }
@@ -42,14 +42,14 @@ export function actionGoal({ nextActionUs }: RunningWorld): Goal | undefined {
 }
 
 /** Returns the time up to which the last caption describes the run, or infinity if it has not been reached. */
-export function captionsEndUs(steps: readonly StoryStep[], run: RunningWorld): number {
+export function lastCaptionExpiresUs(steps: readonly StoryStep[], run: RunningWorld): number {
   const lastUs = lastCaptionUs(steps, run);
   const actionUs = actionsUs(run).find((atUs) => atUs > lastUs) ?? Infinity;
   return Math.min(lastUs + LAST_CAPTION_US, actionUs);
 }
 
 /** Returns the time at which a figure ends on its last caption, or infinity if more may follow that caption. */
-export function captionedEndUs(steps: readonly StoryStep[], run: RunningWorld, view: View): number {
+export function figureEndUs(steps: readonly StoryStep[], run: RunningWorld, view: View): number {
   const lastUs = lastCaptionUs(steps, run);
   const goesOn =
     view.workload.operations_per_second ||

@@ -73,7 +73,7 @@ export class SentenceQueue {
   }
 
   /** True if only `holdsEnd` keeps the sentence. */
-  get isAtEnd(): boolean {
+  get isHeldForStep(): boolean {
     return this.#unreadMs === HELD_MS;
   }
 

@@ -7,7 +7,7 @@ import type { NarratorFlow } from "./flow.js";
 
 interface Options {
   /** True if the sentence that is being read is the step's own. */
-  readonly finishes: boolean;
+  readonly finishesShownSentence: boolean;
   /** True if the reader has pressed again, and so does not want to watch the way to the sentence. */
   readonly isRushed: boolean;
   /** The time at which the figure ends on its last caption. */
@@ -34,10 +34,10 @@ export class SentenceStep implements Step {
     this.#run = run;
     this.#flow = flow;
     this.#options = options;
-    this.#before = flow.queue.begun - Number(options.finishes);
+    this.#before = flow.queue.begun - Number(options.finishesShownSentence);
     this.#fromUs = run.now.at_us;
     this.#plan();
-    if (!options.finishes) {
+    if (!options.finishesShownSentence) {
       flow.endReading();
     }
   }
@@ -60,7 +60,7 @@ export class SentenceStep implements Step {
     // A halt would cover the captions that have not been shown yet.
     flow.queue.holdsEnd = this.hasSentence && !this.#uses.pace.isHalting;
     if (this.hasSentence) {
-      this.isOver = flow.isAtEnd || !flow.waits;
+      this.isOver = flow.hasPlayedSentence || !flow.waits;
     } else {
       const isLast = this.#plan();
       this.#isSearching = isLast && !flow.isWorthWatching;
