@@ -27,7 +27,10 @@ const LINGER_MS = 6000;
 /** A caption may cover a whole request, so its messages get this long in all. The last one must not delay the end. */
 const CAPTION_SLOW_MS_MAX = 6000;
 
-/** The reading time that is left of a sentence whose end is held. Any frame uses it up. */
+/**
+ * Marks a sentence that has been read, and stays on screen until the next press. As a reading time it is
+ * so short that the first frame without `holdsEnd` uses it up.
+ */
 const HELD_MS = Number.MIN_VALUE;
 
 /** The four hops of a routine request take about three seconds. */
@@ -72,7 +75,7 @@ export class SentenceQueue {
     return this.#unreadMs > 0;
   }
 
-  /** True if only `holdsEnd` keeps the sentence. */
+  /** True if the sentence has been read, and only `holdsEnd` keeps it on screen. */
   get isHeldForStep(): boolean {
     return this.#unreadMs === HELD_MS;
   }
