@@ -98,7 +98,7 @@ export class RaftNarratorLine extends Part {
         font-size: 0.6875rem;
         pointer-events: none;
       }
-      button.plain:has(+ .counter) {
+      button.skip:has(+ .counter) {
         justify-content: end;
         min-width: 3em;
         padding-block-start: 0.875rem;
@@ -194,11 +194,12 @@ export class RaftNarratorLine extends Part {
     const { controller } = this;
     const { line } = controller.state;
     const note = this.full && !holdsTime(line) ? strandedNote(controller) : undefined;
-    const offer = this.#again() ?? (this.full && !holdsTime(line) ? this.#offer() : nothing);
+    const again = this.#again();
+    const offer = again ?? (this.full && !holdsTime(line) ? this.#offer() : nothing);
     const skip = holdsTime(line)
       ? html`<button class="plain skip" title=${narratorWords.skip_about} @click=${() => controller.narrator.on("skip")}>${narratorWords.skip}</button>`
       : nothing;
-    return html`${note ?? this.#narration()}${offer}${skip}${this.#counter()}`;
+    return html`${note ?? this.#narration()}${offer}${skip}${again ? nothing : this.#counter()}`;
   }
 
   /** Says how far the reader is in a figure's captions. */
