@@ -152,6 +152,21 @@ test("a pasted picture stays until the run changes, or its box is ticked anew", 
   expect(await pictures()).toEqual(renewed);
 });
 
+test("a pasted poster is kept, and “Include a picture” draws its moment", async ({ page }) => {
+  const { dialog, code, paste } = await openDialog(page);
+  const system = dialog.getByRole("combobox");
+  await paste('<raft-cluster scenario="partition" level="steps" poster="0.345" paused>');
+  await system.selectOption("iframe");
+  await paste(await code.inputValue());
+  await system.selectOption("html");
+  await dialog.getByLabel("Include a picture").check();
+  await expect(code).toHaveValue(/poster="0.345".*at 0.345 s.*cut off/s);
+  await dialog.getByLabel(words.kinds.captions).check();
+  await expect(code).toHaveValue(/poster="0.345".*at 0.345 s.*cut off/s);
+  await dialog.getByLabel(words.kinds.moment).check();
+  await expect(code).toHaveValue(/^(?!.*at 0.345 s).*<svg/s);
+});
+
 test("older code and plain tags open, and a text that can't be read changes nothing", async ({
   page,
 }) => {

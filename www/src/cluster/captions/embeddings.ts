@@ -6,8 +6,9 @@ import { translated } from "../../base/text/say.js";
 import type { Attributes, Embedding, WrittenLesson } from "../../base/text/snippets.js";
 import { enterCore, isLink, openLink } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/core/controller.js";
+import { posterUsIn } from "../../model/core/poster.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { fallbackPicture, layoutOf } from "../stage/picture.js";
+import { fallbackPicture, fallbackPoster, layoutOf } from "../stage/picture.js";
 import { type Draft, firstDifferenceUs } from "./draft.js";
 import { lessonIn, recordingOf } from "./given.js";
 import { stepsOf } from "./moments.js";
@@ -42,6 +43,8 @@ export class Embeddings {
   readonly #fragment: string;
   readonly #about: string;
   readonly #picture: string;
+  /** The picture of the pasted tag's `poster`. */
+  readonly #poster: string | undefined;
   readonly #layout: Step["layout"];
 
   constructor(controller: Controller, run: RunningWorld, original: Original | undefined) {
@@ -52,6 +55,10 @@ export class Embeddings {
     const lesson = original && lessonIn(original.source);
     const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
     this.#picture = fallbackPicture(run, controller.state, exerciseTitle);
+    const posterUs = posterUsIn(original?.attributes?.poster);
+    if (posterUs !== undefined && exerciseTitle === undefined) {
+      this.#poster = fallbackPoster(run, controller.state, posterUs);
+    }
     this.#layout = layoutOf(controller.state);
   }
 
@@ -61,7 +68,9 @@ export class Embeddings {
   }
 
   atMoment(): Embedding {
-    return { ...this.#common(false), link: `#${this.#fragment}` };
+    // A link's moment wins over a poster.
+    const picture = this.pastedPicture ?? this.#picture;
+    return { ...this.#common(false), link: `#${this.#fragment}`, picture };
   }
 
   fromStart(): Embedding {
@@ -104,7 +113,7 @@ export class Embeddings {
     const attributes: Attributes = isSameKind && given ? given : Object.fromEntries(others);
     return {
       about: this.#about,
-      picture: this.pastedPicture ?? this.#picture,
+      picture: this.pastedPicture ?? this.#poster ?? this.#picture,
       attributes,
       hasOwnPlayback: isSameKind && given !== undefined,
       content: original?.keepsContent ? original.content : undefined,

@@ -6,6 +6,7 @@ import { lineOf } from "../../model/core/narrator/line.js";
 import { stateAt } from "../../model/core/shown.js";
 import { LAYOUTS, type State } from "../../model/core/state.js";
 import { frameAfterJump } from "../../model/core/time/recent-notices.js";
+import { copyAt } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { captionTimes } from "../../model/describe/caption-marks.js";
 import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";
@@ -62,10 +63,25 @@ export function layoutOf({ stageMode }: State) {
 
 /** Returns the SVG that stands for an embedded cluster or exercise where it cannot run. */
 export function fallbackPicture(run: RunningWorld, state: State, exerciseTitle?: string): string {
-  const parts = subjectParts(layoutOf(state), true);
-  const format = { parts, width: COLUMN_WIDTH, theme: defaultTheme("light") };
   const describe = exerciseTitle === undefined ? framePicture : exercisePicture;
-  return asSvgText(stillOfRun(run, state, { ...format, describe, title: exerciseTitle }));
+  return asSvgText(
+    stillOfRun(run, state, { ...fallbackFormat(state), describe, title: exerciseTitle }),
+  );
+}
+
+/** Returns the same SVG for a poster's moment, unless that is beyond the bound. */
+export function fallbackPoster(run: RunningWorld, state: State, us: number): string | undefined {
+  const copy = copyAt(run, us);
+  try {
+    return copy && asSvgText(stillOfPoster(copy, state, fallbackFormat(state)).picture);
+  } finally {
+    copy?.free("The picture has been drawn.");
+  }
+}
+
+function fallbackFormat(state: State): Format {
+  const parts = subjectParts(layoutOf(state), true);
+  return { parts, width: COLUMN_WIDTH, theme: defaultTheme("light") };
 }
 
 /** Omits the words about majorities and the marks in the logs, which could answer an exercise's question. */
