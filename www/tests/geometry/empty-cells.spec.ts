@@ -1,8 +1,9 @@
 /** Empty cells show where a log ends, and timers show their term. */
 import { expect, test } from "@playwright/test";
-import { termPaint } from "../../src/picture/canvas/palette.js";
+import { contrast } from "../../src/picture/canvas/colour.js";
+import { defaultTheme, termPaint } from "../../src/picture/canvas/palette.js";
 import type { Log, Replica, Scene } from "../../src/picture/scene/scene.js";
-import { isIn, middleOf } from "./ink.js";
+import { isIn, middleOf, rgbOf } from "./ink.js";
 import { ARRANGEMENTS, type Drawn, draw, inEverySize, THEME } from "./pictures.js";
 
 function sceneWith(states: Partial<Replica>[]): Scene {
@@ -76,4 +77,13 @@ test("a timer has its term's colour, and is red and broader near its end", () =>
     THEME.danger.edge,
   ]);
   expect(late?.width).toBeGreaterThan(second?.width ?? 0);
+});
+
+test("no term's timer has less contrast than the grey one in the legend", () => {
+  for (const { terms, muted, ground } of [defaultTheme("light"), defaultTheme("dark")]) {
+    const onGround = (colour: string) => contrast(rgbOf(colour), rgbOf(ground));
+    const least = Math.min(...terms.map(({ strong }) => onGround(strong)));
+    // The colours are rounded to bytes.
+    expect(least).toBeGreaterThan(onGround(muted) - 0.05);
+  }
 });

@@ -49,6 +49,12 @@ export function common(a: Box, b: Box): Box {
   return { x, y, w: Math.min(a.x + a.w, b.x + b.w) - x, h: Math.min(a.y + a.h, b.y + b.h) - y };
 }
 
+/** Reads a colour of a theme. */
+export function rgbOf(css: string) {
+  const [red = 0, green = 0, blue = 0] = css.match(/\d+/g)?.map(Number) ?? [];
+  return { red, green, blue };
+}
+
 export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }

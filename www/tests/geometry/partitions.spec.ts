@@ -7,7 +7,7 @@ import { contrast } from "../../src/picture/canvas/colour.js";
 import { defaultTheme, type Theme } from "../../src/picture/canvas/palette.js";
 import { boxAround, type Disc } from "../../src/picture/paint/layout.js";
 import { cutOffPaint } from "../../src/picture/paint/world/sides.js";
-import { type Ink, isIn, middleOf } from "./ink.js";
+import { type Ink, isIn, middleOf, rgbOf } from "./ink.js";
 import { illegible } from "./legibility.js";
 import { after, PARTITIONS, sceneIn } from "./partitions.js";
 import { ARRANGEMENTS, type Drawn, expectNoFaults, inEverySize, THEME } from "./pictures.js";
@@ -60,10 +60,6 @@ test("the outlines have a contrast of 3:1 with both grounds, in both themes", ()
   const world = after(3, { isolate: { replica: 1 } });
   const scene = sceneIn(world);
   world.free();
-  const rgbOf = (css: string) => {
-    const [red = 0, green = 0, blue = 0] = css.match(/\d+/g)?.map(Number) ?? [];
-    return { red, green, blue };
-  };
   const pairsIn = (theme: Theme) => {
     const { edge = "", tint = "" } = cutOffPaint(theme, scene, [1]) ?? {};
     return [theme.panel, theme.ground, theme.faint, tint].flatMap((ground) =>

@@ -27,7 +27,7 @@ export interface Paint {
   readonly fill: string;
   /** An outline colour that contrasts with the background. */
   readonly edge: string;
-  /** A line colour that contrasts with the background as much as text does. */
+  /** A line colour that contrasts with the background as much as `muted` does. */
   readonly strong: string;
   /** An outline colour that also contrasts with the fill, for overlapping areas. */
   readonly rim: string;
@@ -164,7 +164,7 @@ function themeOf(
     return {
       fill: toCss(colour),
       edge: toCss(edge),
-      strong: toCss(standOut(colour, ground, ink, TEXT_CONTRAST)),
+      strong: toCss(standOut(colour, ground, ink, contrast(muted, ground))),
       rim: toCss(visible ? mix(colour, inkOn(colour), 0.5) : edge),
       ink: toCss(inkOn(colour)),
       tint: toCss(mix(surface, colour, 0.16)),

@@ -34,6 +34,8 @@ import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
 
 /** The height of a mark below a cell. */
 const MARK_HEIGHT = 7;
+/** Empty cells are faded, because forced colours have no faint line. */
+const EMPTY_OPACITY = 0.35;
 
 type OwnRow = ReturnType<typeof ownRow>;
 
@@ -165,10 +167,12 @@ export function drawOwnRow(
 function drawEmptyCells(brush: Brush, { columns, strip }: GridRow, content: OwnRow): void {
   const { last = Number.POSITIVE_INFINITY, isFolded } = content;
   const places = isFolded ? columns : [...columns, ...spareColumns(columns, strip)];
-  for (const { x, w } of places.filter(({ index }) => index > last)) {
-    const corner = cornerOf({ w, h: strip.h });
-    brush.box(x + 0.5, strip.y + 0.5, w - 1, strip.h - 1, corner).stroke(brush.theme.line);
-  }
+  brush.faded(EMPTY_OPACITY, () => {
+    for (const { x, w } of places.filter(({ index }) => index > last)) {
+      const corner = cornerOf({ w, h: strip.h });
+      brush.box(x + 0.5, strip.y + 0.5, w - 1, strip.h - 1, corner).stroke(brush.theme.rim);
+    }
+  });
 }
 
 /** Draws the marks. They must stay inside the row's box, because only that box is cleared. */
