@@ -484,7 +484,7 @@ test("stepping names the same winners, commits and answers as playing, by hand a
 test("quick presses lose no note that playing shows", ({ lab }) => {
   const { controller } = lab;
   const facts = listen(lab, () => "");
-  const actions = [
+  const actions: { at_us: number; do: Action }[] = [
     { at_us: 526_289, do: { crash: { replica: "leader" } } },
     { at_us: 1_686_787, do: { request: { operation: PUT } } },
     { at_us: 2_511_200, do: { restart: { replica: "crashed" } } },
