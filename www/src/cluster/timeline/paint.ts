@@ -119,20 +119,9 @@ function drawReign(
     brush.stroke(paint.edge);
   }
   if (rival > 0) {
-    // A stale leader that has not seen the newer term gets a lane of its own, above the band.
-    const { fill, ink } = termPaint(theme, rival_term);
+    // A stale leader that has not seen the newer term gets a lane above the band. The pins would cover a label there.
+    const { fill } = termPaint(theme, rival_term);
     brush.bar(left, BAND - RIVAL_HEIGHT - 1, right - left, RIVAL_HEIGHT, fill);
-    const names = [
-      say(words.term_of, { term: rival_term, leader: rival }),
-      `${rival_term}: R${rival}`,
-      `R${rival}`,
-    ];
-    brush.text(
-      brush.font("left", 600).firstFitting(names, right - left - PIN_ROOM) ?? "",
-      left + PIN_ROOM - 4,
-      BAND - RIVAL_HEIGHT / 2 - 1,
-      ink,
-    );
   }
   brush.font("left", 600);
   const texts = [
