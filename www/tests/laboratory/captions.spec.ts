@@ -176,6 +176,26 @@ test("a caption is divided only if it does not fit, and then no more than it mus
   expect([1000, 160, 60].map(partsWithin)).toEqual([1, 2, 4]);
 });
 
+test("a figure rests on the last part of a caption that does not fit, also after “Skip”", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  const parts = ["First", "Last"].map(
+    (it) => `${it} two three four five six seven eight nine ten.`,
+  );
+  controller.narrator.room = { ...FIGURE, fits: ({ length }) => length <= 60 };
+  for (const skips of [false, true]) {
+    play(lab, { replicas: 3, story: [{ say: parts.join(" ") }] });
+    if (skips) {
+      controller.narrator.on("skip");
+    }
+    for (let frame = 0; frame < 300 && !controller.state.hasEnded; frame += 1) {
+      lab.drawFrame();
+    }
+    expect([controller.state.hasEnded, controller.state.line?.text]).toEqual([true, parts[1]]);
+  }
+});
+
 test("the hurry to the next caption outlasts “Skip”, but no script's action or speed", ({
   lab,
 }) => {

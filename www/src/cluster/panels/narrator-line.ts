@@ -86,8 +86,9 @@ export class RaftNarratorLine extends Part {
         -webkit-line-clamp: var(--_reserved-lines, var(--_lines, 2));
         unicode-bidi: isolate;
       }
-      /* Time waits for this sentence, so none of it may be cut off. */
-      .paced span {
+      /* Time waits for this sentence, or a figure ends on it, so none of it may be cut off. */
+      .paced span,
+      .narration.alone:has(+ .again) span {
         -webkit-line-clamp: none;
       }
       /* The counter shares the room of “Skip”. More width would change how captions are divided, and so their timing. */

@@ -68,13 +68,17 @@ export class CaptionReporter implements Reporter {
       return [];
     }
     const caption: Caption = { kind: "caption", step, text, isLast: !this.steps[step + 1] };
-    const fits = (most: number) => captionParts(text, most).every(this.#fits);
-    if (!chosen && fits(Infinity)) {
-      return [caption];
-    }
-    const wordsMax = chosen ?? PART_WORDS.find(fits) ?? Math.min(...PART_WORDS);
-    return captionParts(text, wordsMax).map((_, part) => ({ ...caption, part, wordsMax }));
+    const wordsMax = chosen ?? wordsMaxOf(text, this.#fits);
+    return wordsMax === Infinity
+      ? [caption]
+      : captionParts(text, wordsMax).map((_, part) => ({ ...caption, part, wordsMax }));
   }
+}
+
+/** Returns the number of words in the parts of a caption. It is infinite if the whole caption fits. */
+export function wordsMaxOf(text: string, fits: (part: string) => boolean): number {
+  const allFit = (most: number) => captionParts(text, most).every(fits);
+  return [Infinity, ...PART_WORDS].find(allFit) ?? Math.min(...PART_WORDS);
 }
 
 /**

@@ -12,13 +12,14 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/captions.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { wordsMaxOf } from "./captions.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
 import { marksIn, marksOf } from "./kinds.js";
 import type { NarratorRoom } from "./narrator.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
-import { factText, outcomeText } from "./sentences.js";
+import { captionParts, factText, outcomeText } from "./sentences.js";
 
 /** An outcome displaces the headline for this much wall time. */
 const FRESH_MS = 4000;
@@ -80,7 +81,7 @@ export function lineOf(
       journalText(state, (it) => it.weight > 0 && !it.isCommit) ??
       startText(run, view));
   const subject = view.events === 0 ? subjectText(state, run, view, room) : undefined;
-  const caption = subject === undefined ? authorsText(state, run, view) : undefined;
+  const caption = subject === undefined ? authorsText(state, run, view, room) : undefined;
   const latest = subject ?? caption ?? outcome;
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
   const kind = done.length > 0 ? "outcome" : "background";
@@ -104,7 +105,7 @@ function subjectText(
   if (!room.needsTitle || !title) {
     return undefined;
   }
-  const text = authorsText(state, run, view) ?? startText(run, view);
+  const text = authorsText(state, run, view, room) ?? startText(run, view);
   const heading = translated(title);
   return text && text !== heading ? say(actions.titled, { title: heading, text }) : heading;
 }
@@ -124,7 +125,12 @@ function journalText(
 }
 
 /** Returns the scenario's text or its current caption, unless the run has overtaken the last one. */
-function authorsText(state: State, run: RunningWorld, view: View): string | undefined {
+function authorsText(
+  state: State,
+  run: RunningWorld,
+  view: View,
+  { fits }: NarratorRoom,
+): string | undefined {
   const { story, title } = run.scenario;
   if (typeof story === "string") {
     const holds = run.interventionsUntil(view.events).length === 0;
@@ -136,7 +142,11 @@ function authorsText(state: State, run: RunningWorld, view: View): string | unde
   if (steps.length === 0 || isOvertaken) {
     return undefined;
   }
-  return translated(steps[captionsReached(run, view) - 1]?.say ?? title);
+  const text = steps[captionsReached(run, view) - 1]?.say ?? title;
+  // A figure rests on the last part of a caption that the line cannot hold, because the rule is at its end.
+  return state.hasEnded && fits
+    ? captionParts(text, wordsMaxOf(text, fits)).at(-1)
+    : translated(text);
 }
 
 function captionsReached(run: RunningWorld, view: View): number {
