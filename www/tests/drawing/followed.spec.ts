@@ -137,7 +137,9 @@ test("a refusal says whether the candidate's log is shorter, or ends in an older
   expect(missing(timeOut(2))).toEqual([speech.last_term_is_older]);
 });
 
-test("a lost answer is called lost, and only the repeated request shows its number", ({ lab }) => {
+test("a lost answer is called lost, and a request that may be repeated shows its number", ({
+  lab,
+}) => {
   const timed: Timed[] = [
     [10, timeOut(2)],
     [100, ...putAt(2, "1")],
@@ -147,12 +149,14 @@ test("a lost answer is called lost, and only the repeated request shows its numb
   const settings = { clients: { request_timeout_us: 200_000 }, story: captionsAt(100, 300, 400) };
   const numbered = `Put x = 1 ${say(speech.request_number, { sequence: 1 })}`;
   for (const seen of watch(lab, [95, 150], timed, settings)) {
-    expect(seen).toContain(`x = 1 saved ✕ ${speech.lost_reply}`);
-    expect(seen).not.toContain(numbered);
-  }
-  for (const seen of watch(lab, [295, 340], timed, settings)) {
+    expect(seen).toContain(`x = 1 saved ${speech.lost}`);
     expect(seen).toContain(numbered);
   }
+  // Without losses, only a timeout repeats a request.
+  const crash: Timed[] = [...timed.slice(0, 2), [105, { crash: { replica: 2 } }]];
+  const [first = []] = watch(lab, [95, 150], crash, settings);
+  const [second = []] = watch(lab, [295, 340], crash, settings);
+  expect([first.includes(numbered), second.includes(numbered)]).toEqual([false, true]);
 });
 
 test("the refusals in an election with two candidates cover no other label", ({ lab }) => {
@@ -176,8 +180,8 @@ test("a repair shows why entries are rejected, and how the next index goes back"
   const question = say(speech.do_you_have, { index: 2, term: 2 });
   expect(seen).toContain(`${question} ${say(speech.then_add, { entries: "no-op" })}`);
   expect(seen).toContain(say(speech.other_entry, { index: 2, term: 1 }));
-  expect(seen.filter((text) => text.includes("next"))).toEqual(
-    [3, 2].map((next) => say(stage.progress, { match: 0, next })),
+  expect(seen.filter((text) => text.includes("◁"))).toEqual(
+    [3, 2].map((index) => say(stage.next_try, { index })),
   );
 });
 

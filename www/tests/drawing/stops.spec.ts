@@ -1,9 +1,17 @@
 /** At each stop of a figure, the picture points at what the caption says, and everything has its room. */
 import speech from "../../../src/text/en/speech.json" with { type: "json" };
+import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { Action, StoryStep } from "../../pkg/raftarium.js";
+import { say } from "../../src/base/text/say.js";
+import { boxAround } from "../../src/picture/paint/layout.js";
+import { shownClients } from "../../src/picture/paint/world/clients.js";
+import { spotOnTrack } from "../../src/picture/paint/world/tracks.js";
 import { expect } from "../cluster.js";
+import { isIn } from "../geometry/ink.js";
+import { illegible } from "../geometry/legibility.js";
+import { type Drawn, expectNoFaults } from "../geometry/pictures.js";
 import { type Laboratory, test } from "../laboratory/model.js";
-import { drawStop, type Stop, stopOf, stopsOf } from "./stops.js";
+import { COLUMN, drawStop, GALLERY, PHONE, type Stop, stopOf, stopsOf } from "./stops.js";
 
 const LINK = { latency: { fixed: { us: 10_000 } } };
 
@@ -20,7 +28,7 @@ function stopsIn(
     all.map((it) => ({ at_us: 1000 * ms, do: it })),
   );
   const story = Object.entries(captions).map(
-    ([ms, say]): StoryStep => ({ at_us: 1000 * Number(ms), say }),
+    ([ms, text]): StoryStep => ({ at_us: 1000 * Number(ms), say: text }),
   );
   const usual = { seed: 1, replicas: 3, network: LINK, client_network: LINK };
   const settings = { candidates_catch_up: false, clients: { attempts_max: 1 } };
@@ -74,4 +82,57 @@ test("a lost message is called lost under the caption that follows it, and under
   const stops = stopsIn(lab, timed, captions).slice(0, 3);
   const lost = stops.map((stop) => labelsOf(stop).includes(`✕ ${speech.lost_entries}`));
   expect(lost).toEqual([false, true, false]);
+});
+
+test("a count of copies names its entry where several wait, and a store says that it is one", ({
+  lab,
+}) => {
+  const timed: [number, ...Action[]][] = [
+    [90, { isolate: { replica: 1 } }, put("x", "1"), { mislead: { client: 2, replica: 1 } }],
+    [130, { request: { client: 2, ...put("y", "2").request } }],
+  ];
+  const stops = stopsIn(lab, timed, { 110: "R1 has one.", 125: "Wait.", 150: "R1 has two." });
+  for (const size of [COLUMN, PHONE]) {
+    const texts = stops.map((stop) => drawStop(stop, size).texts.map(({ mark }) => mark.text));
+    const counts = texts.map((all) => all.find((text) => text.includes("1 copy")));
+    expect(counts[0]).toBe(say(words.copies_short, { count: 1, needed: 2 }));
+    expect(counts[2]).toMatch(/^entry 2: 1 copy/);
+    expect(texts[2]).toContain(words.empty_store);
+  }
+});
+
+/** Returns a fault for each client's message whose way passes behind another client's card. */
+function behindCards(drawn: Drawn): string[] {
+  return drawn.plates.flatMap(({ message: { from, to }, track }) => {
+    const way = Array.from({ length: 51 }, (_, step) => spotOnTrack(track, step / 50));
+    return shownClients(drawn)
+      .filter(({ client }) => Math.min(from, to) < 0 && Math.min(from, to) !== -client.id)
+      .filter(({ seat }) => way.some((spot) => isIn(spot, boxAround(seat))))
+      .map(({ client }) => `the message from ${from} to ${to} passes behind ${client.name}`);
+  });
+}
+
+/** Returns a fault for each sign that lacks its words. */
+function unexplained({ texts }: Drawn): string[] {
+  const bare = [words.empty, words.no_majority];
+  return texts
+    .map(({ mark }) => mark.text)
+    .filter((text) => bare.includes(text) || /\d\/\d|match \d/.test(text))
+    .map((text) => `“${text}” explains nothing`);
+}
+
+test("at each stop of the gallery, every label is legible, and no arrow passes behind a card", ({
+  lab,
+}) => {
+  // The default scenario has no captions, and no end.
+  const names = GALLERY.filter((name) => name !== "first-election");
+  const pictures = names.flatMap((name) => stopsOf(lab, name).map((stop) => drawStop(stop)));
+  expect(pictures.length).toBeGreaterThan(100);
+  expectNoFaults(pictures, (drawn) => {
+    // A skipped command is struck out on purpose.
+    const isStruck = (fault: string) =>
+      fault.includes("by a path") && drawn.scene.replicas.some(({ log }) => log?.skipped?.length);
+    const covered = illegible(drawn).filter((fault) => !isStruck(fault));
+    return [...covered, ...behindCards(drawn), ...unexplained(drawn)];
+  });
 });

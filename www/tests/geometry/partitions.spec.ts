@@ -81,7 +81,10 @@ test("only a running member that cut links deny a majority is marked", () => {
   const isolate = { isolate: { replica: 5 } };
   const cutTo = (to: number) => ({ cut: { from: 5, to, both: false } });
   expect(shortfallsAfter(cutTo(1), cutTo(2))).toBe("- - - - -");
-  expect(shortfallsAfter(cutTo(1), cutTo(2), cutTo(3))).toBe("- - - - no_majority");
+  expect(shortfallsAfter(cutTo(1), cutTo(2), cutTo(3))).toBe("- - - - cannot_send");
+  const cutFrom = (from: number) => ({ cut: { from, to: 5, both: false } });
+  expect(shortfallsAfter(...[1, 2, 3].map(cutFrom))).toBe("- - - - cannot_receive");
+  expect(shortfallsAfter(cutTo(1), cutTo(2), cutFrom(3))).toBe("- - - - no_majority");
   expect(shortfallsAfter(isolate, crash(5))).toBe("- - - - -");
   expect(shortfallsAfter(isolate, crash(1), crash(2))).toBe("- - no_majority no_majority cut_off");
   // Healing would not help.

@@ -1,6 +1,8 @@
 /** The list that shows each key once: its rows, its room, and the entries to which its rows lead. */
 import { expect, test } from "@playwright/test";
+import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { Operation, Scenario, Simulation } from "../../pkg/raftarium.js";
+import { say } from "../../src/base/text/say.js";
 import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { originOf, writesOf } from "../../src/model/describe/key-writes.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
@@ -111,6 +113,21 @@ test("a third key leaves the cells their height, and the list only grows", () =>
   world.apply({ heal_all: {} });
   runFor(world, 2_000_000);
   expect([needsNow().listLines, needsNow(grown).listLines]).toEqual([5, 6]);
+});
+
+test("on a phone, a third key leaves the logs their commands, and the discs count every key", () => {
+  const world = ask(started({ replicas: 5 }), put("a", "1"), put("b", "2"), put("c", "3"));
+  for (const size of [PHONE, { width: 374, height: 440 }, COLUMN]) {
+    const picture = drawn(world, size);
+    const textsIn = (area: Rect | undefined) =>
+      shownIn(picture, area).map(({ text }) => text.replaceAll(" = ", "="));
+    const commands = [2, 3, 4].map((index) => textsIn(picture.grid?.cell(1, index)).at(-1));
+    expect(commands, picture.name).toEqual(["a=1", "b=2", "c=3"]);
+    const [disc] = picture.layout.replicas;
+    expect(textsIn(disc && boxAround(disc)), picture.name).toEqual(
+      expect.arrayContaining(["c=3", say(words.more_keys, { count: 2 })]),
+    );
+  }
 });
 
 test("a replica that a bug made apply something else is not called behind", () => {

@@ -176,7 +176,7 @@ test("messages say what they ask, and a lost reply stays in the picture", async 
     [
       { at_us: 216_000, show: SHOW, about: [...about(1), { cell: { replica: 2, index: 1 } }] },
       [],
-      ["Do you have entry", "1 from term 1?", "Then store x=7"],
+      ["Do you have entry 1", "from term 1?", "Then store x=7"],
     ],
     [{ at_us: 260_000, about: ["client"] }, [], ["✓ x = 7 saved"]],
     [{ at_us: 260_000, about: [{ message: { to: 3 } }] }, [cut], ["✕ Entries lost"]],

@@ -11,9 +11,9 @@ import type {
   View,
 } from "../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
-import { answerText, replicaName } from "./names.js";
+import { answerText, replicaName, replicaSpans } from "./names.js";
 import { notationText, spaced } from "./notation.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 
 export interface Words {
   readonly lines: readonly string[];
@@ -94,7 +94,7 @@ export function figureWords(
   detail: MessageDetail,
   view: Pick<View, "replicas" | "clients">,
 ): Words {
-  const { body, entries, short } = detail;
+  const { body, entries, short } = withLearners(detail);
   const { kind } = detail.view;
   const taught = { logs: true, terms: true, cells: [] };
   if (typeof body === "object" && "install_snapshot" in body) {
@@ -115,6 +115,15 @@ export function figureWords(
         ? { lines: [spaced(short)] }
         : briefWords(kind, detail, taught);
   }
+}
+
+/** The notation of a configuration lists only its voters. One with which newcomers begin to catch up names those instead. */
+export function withLearners(detail: MessageDetail): MessageDetail {
+  const { wish, learners = [], outgoing = [] } = detail.entries[0]?.membership ?? {};
+  const addsLearners = wish && learners.length > 0 && outgoing.length === 0;
+  return addsLearners
+    ? { ...detail, short: `+ ${joined("items", replicaSpans(learners))}` }
+    : detail;
 }
 
 /**

@@ -62,7 +62,7 @@ export function withLosses(
     const detail = row && isNews(row) && !message.isDoomed && run.details.message(row.id);
     const full = detail && { ...row, ...detail };
     return full && isDoomed(full, view)
-      ? { ...message, ...followedWords(full, message, view) }
+      ? { ...message, ...followedWords(full, message, view, run) }
       : message;
   });
   // A loss belongs to the nearer caption.
@@ -74,10 +74,10 @@ export function withLosses(
     // Each link shows its latest loss, until another message with words travels there.
     .filter((loss, at, all) => all.findLastIndex((it) => isSameLink(it, loss)) === at)
     .filter((loss) => !messages.some((it) => isSameLink(it, loss) && it.label?.length));
-  // A cross at the rim of a crashed replica would have no explanation.
+  // Nothing would explain a cross at the rim of a crashed replica, or a commit's frame beside the caption's marks.
   const flashes = scene.flashes?.filter(
     (flash) =>
-      flash.kind !== "lost" || (flash.share < 1 && !lost.some((loss) => isSameLink(loss, flash))),
+      flash.kind === "lost" && flash.share < 1 && !lost.some((loss) => isSameLink(loss, flash)),
   );
   return { ...scene, messages: [...lost.map(lostMessage), ...messages], flashes };
 }

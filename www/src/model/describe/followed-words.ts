@@ -1,12 +1,14 @@
 /** Chooses the words of a message that the narrator follows, so that it says the thing that decides its fate. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import type { MessageKind, View } from "../../../pkg/raftarium.js";
-import { fullWords, lostWords } from "../../base/text/message-words.js";
+import { fullWords, lostWords, withLearners } from "../../base/text/message-words.js";
 import { say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { percentOf } from "../../base/wasm/ratio.js";
 import { isSameLink } from "../../picture/paint/world/tracks.js";
 import type { Message } from "../../picture/scene/scene.js";
 import type { MessageInFlight } from "../core/narrator/facts.js";
+import type { RunningWorld } from "../core/world/running-world.js";
 
 const REFUSALS: readonly MessageKind[] = ["vote_denied", "pre_vote_denied", "append_rejected"];
 
@@ -15,14 +17,15 @@ export function followedWords(
   message: MessageInFlight,
   usual: Pick<Message, "label">,
   view: View,
+  run: RunningWorld,
 ): Partial<Message> {
-  const words = wordsOf(message, usual, view);
+  const words = numbered(message, usual, view, run) ?? wordsOf(message, usual, view);
   if (!isDoomed(message, view)) {
     return words;
   }
-  const lost = lostWords(message.kind).lines;
-  const lines = [...(words.label ?? usual.label ?? []), ...lost];
-  return { isDoomed: true, opacity: 1, label: lost, speech: { lines } };
+  const own = words.label ?? usual.label ?? [];
+  const said = own.length > 0 ? { lines: [...own, speech.lost] } : lostWords(message.kind);
+  return { isDoomed: true, opacity: 1, label: [speech.lost], speech: said };
 }
 
 /** True if a message will be lost on its way. A cut also drops the messages that were sent before it. */
@@ -31,26 +34,44 @@ export function isDoomed(message: MessageInFlight, { cuts }: View): boolean {
   return !message.held && (message.view.lost_us !== undefined || isCut);
 }
 
+/**
+ * Adds its number to a write that is repeated after a timeout, or may have to be, because the scenario makes the
+ * clients' network lose messages. A repeated get does no harm.
+ */
+function numbered(
+  { body, from }: MessageInFlight,
+  { label = [] }: Pick<Message, "label">,
+  view: View,
+  { scenario }: RunningWorld,
+): Partial<Message> | undefined {
+  if (typeof body !== "object" || !("request" in body) || "get" in body.request.command.operation) {
+    return undefined;
+  }
+  const waitedUs = view.now_us - (view.clients[-from - 1]?.current?.since_us ?? Infinity);
+  const mayRepeat =
+    waitedUs >= scenario.clients.request_timeout_us ||
+    scenario.actions.some(
+      ({ do: action }) =>
+        "set_client_network" in action &&
+        percentOf(action.set_client_network.quality.loss ?? 0) > 0,
+    );
+  const number = say(speech.request_number, { sequence: body.request.command.sequence });
+  return mayRepeat ? { speech: { lines: [...label, number] } } : undefined;
+}
+
 function wordsOf(
   message: MessageInFlight,
   { label = [] }: Pick<Message, "label">,
   view: View,
 ): Partial<Message> {
-  const { kind, body, from, to } = message;
+  const { kind, from, to } = message;
   if (kind === "heartbeat" && hasWaitingRead(view, from)) {
     return { label: [speech.do_i_lead] };
   }
   if (kind === "append_accepted" && hasWaitingRead(view, to)) {
     return { label: [speech.you_lead] };
   }
-  if (typeof body === "object" && "request" in body) {
-    const { sequence, operation } = body.request.command;
-    // A repeated get does no harm, so its number decides nothing.
-    const isRepeat = (view.clients[-from - 1]?.current?.attempts ?? 0) > 1 && !("get" in operation);
-    const number = say(speech.request_number, { sequence });
-    return isRepeat ? { speech: { lines: [...label, number] } } : {};
-  }
-  const said = fullWords(message, view, { logs: true, terms: true, cells: [] });
+  const said = fullWords(withLearners(message), view, { logs: true, terms: true, cells: [] });
   if (kind === "client_redirect") {
     return { label: said.lines };
   }

@@ -96,7 +96,7 @@ export function narratorPicture(
     const stressed = (message: Message): Message => {
       const followed = followedMessages.find(({ id }) => id === message.id);
       return followed
-        ? { ...message, ...followedWords(followed, message, frame.view) }
+        ? { ...message, ...followedWords(followed, message, frame.view, run) }
         : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
     };
     const messages = isWaiting ? scene.messages : scene.messages.map(stressed);

@@ -32,6 +32,15 @@ function findShortfalls(view: View): (Shortfall | undefined)[] {
     }
     const side = sides.find((ids) => ids.includes(id)) ?? [];
     const isMinority = talliesOf(membership, side).some(({ count, needed }) => count < needed);
-    return isMinority ? "cut_off" : "no_majority";
+    if (isMinority) {
+      return "cut_off";
+    }
+    const [sends, receives] = (["from", "to"] as const).map((end) =>
+      reachesMajority({ ...cut, cuts: view.cuts.filter((link) => link[end] === id) }, replica),
+    );
+    if (sends === receives) {
+      return "no_majority";
+    }
+    return sends ? "cannot_receive" : "cannot_send";
   });
 }

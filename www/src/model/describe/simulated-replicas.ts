@@ -138,7 +138,10 @@ function logOf(
     durable: hidesProgress && !isDisk ? undefined : replica.durable_index,
     snapshot,
     copies: hidesProgress || isFast ? undefined : copiesOf(view, replica, details),
-    progress: progress && { match: progress.match_index, next: progress.next_index },
+    progress: progress && {
+      match: watched === leader ? progress.match_index : undefined,
+      next: progress.next_index,
+    },
     skipped: marksLogs && isShort ? skippedIn(view, replica, details) : undefined,
   };
 }

@@ -115,10 +115,10 @@ export class Painter {
       ...marks,
       ...counters,
     ];
-    const legend = placeRingLegend(brush, picture, taken);
+    const legend = placeRingLegend(brush, picture, grid, taken);
     const bands = rows.hasWideLabels ? logBands(layout) : [];
     const covers = look.spotlight ? [...pills, ...badgePlaces(picture)] : [];
-    const flight = placeMessages(scene, layout).map((it) => withArrow(it, look, covers));
+    const flight = placeMessages(picture).map((it) => withArrow(it, look, covers));
     const plates = this.#arranger.arrange(
       labelMessages(brush, picture, flight),
       [...taken, ...bands, ...voterColumn(picture), ...(legend ? [legend] : [])],

@@ -102,9 +102,10 @@ export interface Replica {
 
 /**
  * The way in which cut links deny a running member a majority. It is `cut_off` on a side with too few
- * voters. It has `no_majority` if its side has enough, but too many of them are down or out of its reach.
+ * voters. Behind one-way cuts, it `cannot_send` to a majority, or `cannot_receive` from one. It has `no_majority`
+ * if its side has enough voters, but too many of them are down or out of its reach in another way.
  */
-export type Shortfall = "cut_off" | "no_majority";
+export type Shortfall = "cut_off" | "cannot_send" | "cannot_receive" | "no_majority";
 
 /** The remark on a row of a table of given logs. */
 export interface RowNote {
@@ -141,8 +142,8 @@ export interface Log {
   readonly snapshot?: number | undefined;
   /** For a leader, the copies that it knows of the next entry that it can commit. */
   readonly copies?: { readonly index: number; readonly tallies: readonly Tally[] } | undefined;
-  /** The leader's record of this follower, during a repair or while the reader inspects the leader. */
-  readonly progress?: { readonly match: number; readonly next: number } | undefined;
+  /** The leader's record of this follower while the reader inspects the leader. A repair has only the next index. */
+  readonly progress?: { readonly match?: number | undefined; readonly next: number } | undefined;
   /** The indices of the entries that the store has skipped, because they repeat a request. */
   readonly skipped?: readonly number[] | undefined;
 }

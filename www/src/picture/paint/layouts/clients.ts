@@ -21,7 +21,7 @@ export function cardSize(width: number, style: Style) {
   return width < PHONE_WIDTH ? CARD : style.card;
 }
 
-/** Returns the places for cards beside the top of a ring. The upper left is last, as it holds the legend. */
+/** Returns the places for cards beside the top of a ring. The second has its own corner, or the first's arrows would seem to be its own. */
 export function seatInCorners(area: Rect, replicas: readonly Disc[]): Disc[] {
   // Beside large discs the cards grow too, unless that costs a corner.
   const scale = clamp(1, (replicas[0]?.r ?? 0) / CARD_GROWS_FROM, CARD_SCALE_MAX);
@@ -43,7 +43,7 @@ function freeCorners(area: Rect, replicas: readonly Disc[], scale: number): Disc
     r: halfHeight,
     halfWidth,
   });
-  return [card(1, 0), card(1, 1), card(-1, 1), card(-1, 0)].filter((place) =>
+  return [card(1, 0), card(-1, 0), card(1, 1), card(-1, 1)].filter((place) =>
     replicas.every((seat) => gapBetween(place, seat) >= CLEARANCE),
   );
 }

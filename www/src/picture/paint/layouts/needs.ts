@@ -5,6 +5,8 @@ import { islandsOf } from "../world/partitions.js";
 import { boxWidthFor } from "../world/store-box.js";
 
 const DISC_KEYS_MAX = 2;
+/** A phone's logs can show the commands of about this many puts. */
+const FEW_KEYS = 5;
 /** The `spare` lines are for the old value of a key that is being written, and for a note. */
 const LIST_LINES = { least: 5, spare: 2, most: 14 };
 
@@ -14,10 +16,12 @@ export interface Needs {
   readonly order?: readonly number[] | undefined;
   readonly hasBoard?: boolean;
   readonly hasAxis?: boolean;
-  /** True if no client but the first is drawn. */
-  readonly hasLoneClient?: boolean;
+  /** The ID of the last client that is drawn. By default, all are. */
+  readonly lastClient?: number;
   /** See `Layout.storeList`. */
   readonly hasStoreList?: boolean;
+  /** True if the logs can show the keys as well as the list, which must then not take their commands. */
+  readonly hasFewKeys?: boolean;
   /** The lines for which the list gets room. The default is as many as it can have. */
   readonly listLines?: number;
   /** The width that a store's box needs for its longest value. A layout with less gets the list too. */
@@ -32,7 +36,8 @@ export interface Needs {
 export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
   const { regions, majorities, readTimes, leases, harm, stores } = scene;
   const hasStoreList = (stores?.keys ?? 0) > DISC_KEYS_MAX;
-  const pairs = (hasStoreList ? [] : (stores?.rows ?? [])).flatMap(({ key, versions }) =>
+  const hasFewKeys = (stores?.keys ?? 0) <= FEW_KEYS;
+  const pairs = (hasFewKeys ? (stores?.rows ?? []) : []).flatMap(({ key, versions }) =>
     versions.map(({ value = "" }) => ({ key, value })),
   );
   return {
@@ -43,8 +48,9 @@ export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
       0,
       ...scene.replicas.map(({ name, alias = name }) => (alias === name ? 0 : alias.length)),
     ),
-    hasLoneClient: scene.clients.slice(1).every(({ isHidden }) => isHidden),
+    lastClient: scene.clients.findLast(({ isHidden }) => !isHidden)?.id ?? 1,
     hasStoreList,
+    hasFewKeys,
     listLines: hasStoreList ? Math.max(linesOf(stores), before?.listLines ?? 0) : LIST_LINES.least,
     storeWidth: boxWidthFor(brush, pairs),
     hasAxis: leases !== undefined,

@@ -28,7 +28,7 @@ export function planStage(
 ): Layout {
   const layout = planKind(room, count, clients, parts, needs);
   return (needs.storeWidth ?? 0) > storeWidthIn(layout)
-    ? planKind(room, count, clients, parts, { ...needs, hasStoreList: true })
+    ? planKind(room, count, clients, parts, { ...needs, hasStoreList: true, hasFewKeys: false })
     : layout;
 }
 

@@ -48,7 +48,7 @@ export function planRing(
   count: number,
   clients: number,
   parts: StageParts,
-  { hasStoreList, listLines, hasLoneClient = false }: Needs = {},
+  { hasStoreList, hasFewKeys, listLines, lastClient = clients }: Needs = {},
 ): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
@@ -75,7 +75,7 @@ export function planRing(
       ring.w < STAMP_INSIDE_FROM || ring.h < LOW.height ? tables?.logs?.footer : undefined;
     return {
       ...common,
-      ...seatAll(ring, count, clients, hasLoneClient),
+      ...seatAll(ring, count, clients, lastClient),
       ...tables,
       field,
       banner,
@@ -83,7 +83,7 @@ export function planRing(
   };
   if (hasStoreList && parts.stores) {
     const listed = arrange(count > LINKED_MAX || !parts.logs, true);
-    if (listed.storeList) {
+    if (listed.storeList && !(hasFewKeys && listed.logs?.isNarrow)) {
       return { ...listed, hasStoresInDiscs: count <= LINKED_MAX && hasLargeDiscs(listed) };
     }
   }
@@ -168,7 +168,7 @@ function roomBelow(height: number, count: number, wanted: StageParts): number {
 }
 
 /** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */
-function seatAll(area: Rect, count: number, clientCount: number, hasLoneClient: boolean) {
+function seatAll(area: Rect, count: number, clientCount: number, lastClient: number) {
   const whole = seatReplicas(area, count);
   const corners = seatInCorners(area, whole.replicas);
   if (clientCount <= corners.length) {
@@ -177,9 +177,8 @@ function seatAll(area: Rect, count: number, clientCount: number, hasLoneClient: 
   const above = { ...area, h: area.h - shelfHeight(area.w, clientCount) };
   const shelved = { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
   // A shelf for clients that are not drawn must not cost the discs their stores, or a low ring its height.
-  const isTooCostly =
-    hasLoneClient && (isLow(area, count) || (hasLargeDiscs(whole) && !hasLargeDiscs(shelved)));
-  return isTooCostly && corners.length > 0 ? { ...whole, clients: corners } : shelved;
+  const isTooCostly = isLow(area, count) || (hasLargeDiscs(whole) && !hasLargeDiscs(shelved));
+  return isTooCostly && lastClient <= corners.length ? { ...whole, clients: corners } : shelved;
 }
 
 function isLow({ w, h }: Pick<Rect, "w" | "h">, count: number): boolean {

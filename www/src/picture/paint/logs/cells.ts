@@ -210,6 +210,7 @@ export function drawSnapshot(brush: Brush, { x, y, w, h }: Rect, index: number, 
   const text = brush.firstFitting(
     [
       ...(values ? [say(words.snapshot_of, { values })] : []),
+      say(words.snapshot_up_to_entry, { index }),
       say(words.snapshot_up_to, { index }),
       String(index),
     ],

@@ -8,7 +8,7 @@ import type { Overwrite } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
 import { boxAround, clamp, gapBetween, HEADER, orderOf, type Rect } from "../layout.js";
 import { drawTag, measureTag, type Tag } from "../marks/tags.js";
-import { boxOf } from "./grid.js";
+import { boxOf, type GridRow } from "./grid.js";
 import { roomForTags } from "./row-shortfall.js";
 
 /** The size of the letters, as shares of a cell's height and width. */
@@ -96,5 +96,14 @@ function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefin
   const after = forms.find(({ halfWidth }) => 2 * halfWidth <= room);
   return after
     ? { ...after, x: left + after.halfWidth, y: y + h / 2 }
-    : centred(numbered, logs.area.y + HEADER / 2 - 1);
+    : overWholeColumns(centred(numbered, logs.area.y + HEADER / 2 - 1), row);
+}
+
+/** Widens a tag among the indices, so that it leaves no scraps of them. */
+function overWholeColumns(tag: Tag, { columns }: GridRow): Tag {
+  const [start, end] = [tag.x - tag.halfWidth, tag.x + tag.halfWidth];
+  const touched = columns.filter(({ x, w }) => x < end && x + w > start);
+  const left = Math.min(start, ...touched.map(({ x }) => x));
+  const right = Math.max(end, ...touched.map(({ x, w }) => x + w));
+  return { ...tag, x: (left + right) / 2, halfWidth: (right - left) / 2 };
 }

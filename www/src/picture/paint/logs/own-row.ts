@@ -3,7 +3,8 @@
  *
  * Marks appear for the inspected replica. A triangle is below its last applied entry, and a
  * bracket is over the entries that its snapshot covers. If it is the leader, each follower's row
- * has a dot at the match index and an arrow at the next index. So has a row that is being repaired.
+ * has a dot at the match index and an arrow at the next index. A row that is being repaired has
+ * the arrow, if it has room for a note that explains it.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
@@ -65,6 +66,7 @@ export function ownRow(
       scene.majorities && layout.replicas.length > 0
         ? { ...replica, log: { ...log, copies: undefined } }
         : replica,
+      scene.overwrites?.some((overwrite) => overwrite.replica === id),
     ),
     cells: columns.map(({ index, isWorded }, at) => {
       const slot = slots[at];
@@ -94,12 +96,17 @@ export function ownRow(
     termStyle,
     store: storeBox && {
       box: storeBox,
-      lines: lastUsedLines(replica, { scene, look, layout }) ?? storeLines(replica, storeBox.h),
+      lines:
+        lastUsedLines(replica, { scene, look, layout }, storeBox.h) ??
+        storeLines(replica, storeBox.h),
     },
     // The indices of the marks. No entry has index 0, so 0 hides a mark.
     covered: isWatched ? (log.snapshot ?? 0) : 0,
     applied: isWatched ? (replica.store?.applied ?? 0) : 0,
-    progress: log.progress,
+    progress:
+      log.progress?.match !== undefined || layout.logs?.label === "above"
+        ? log.progress
+        : undefined,
   };
 }
 

@@ -7,6 +7,7 @@ import type { Replica } from "../../scene/scene.js";
 import { clamp, type Disc, type LogsPlan, type Rect } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "../marks/shapes.js";
 import { drawTag } from "../marks/tags.js";
+import { copiesTexts } from "./copies.js";
 import { boxOf, type GridRow } from "./grid.js";
 import { captionSize } from "./headings.js";
 import type { RowMark } from "./row-shortfall.js";
@@ -19,12 +20,13 @@ const NOTED_ENTRIES = 3;
 type Role = Pick<Replica, "status" | "role" | "term" | "standing">;
 type RowLabel = ReturnType<typeof rowLabel>;
 
-/** Returns the part of a replica that its label shows. */
-export function rowLabel(replica: Replica) {
+/** Returns the part of a replica that its label shows. A follower's label leaves room for a tag if its log `isOverwritten`. */
+export function rowLabel(replica: Replica, isOverwritten = false) {
   const { name, alias, status, role, term, standing, log } = replica;
   /** The index of the entry that the note is about. */
   const noted = log?.copies?.tallies[0] ? log.copies.index : skippedAtEnd(log);
-  return { name, alias, status, role, term, standing, notes: notesOf(replica), noted };
+  const isBare = isOverwritten && status === "running" && role === "follower";
+  return { name, alias, status, role, term, standing, notes: notesOf(replica), noted, isBare };
 }
 
 /** Returns the word for a replica's status or role. It is empty if the role is unknown. */
@@ -82,6 +84,9 @@ export function drawRowLabel(
     const y = (box.y + strip.y) / 2 + 1;
     const name = brush.font("left", 700, size + 1).fittedEnds(label.name, box.w / 2);
     brush.text(name, box.x, y, isCrashed ? muted : ink);
+    if (label.isBare && !mark?.tag) {
+      return;
+    }
     let x = box.x + brush.width(name) + GAP;
     brush.font("left", isPlain ? 400 : 700, size).text(role, x, y, colour);
     x += brush.width(role) + GAP;
@@ -123,27 +128,26 @@ export function drawName(brush: Brush, { x, y, w, h }: Rect, label: RowLabel): v
 }
 
 /** Returns the remark on a row, in ever shorter forms. */
-function notesOf({ status, log, isCorrupt, standing }: Replica): string[] {
+function notesOf(replica: Replica): string[] {
+  const { status, log, isCorrupt } = replica;
   if (status === "crashed") {
     return log?.last && !isCorrupt ? [words.log_is_kept] : [];
   }
-  const tallies = log?.copies?.tallies ?? [];
-  if (tallies[0]) {
-    const short = say(words.copies_short, {
-      copies: tallies.map(({ count, needed }) => `${count}/${needed}`).join(" "),
-    });
-    // A leader that votes counts its own copy once its disk has it.
-    const isWriting = tallies[0].count === 0 && standing === "voter";
-    const long = isWriting ? words.no_copy_yet : say(words.copies_known, { ...tallies[0] });
-    return tallies.length === 1 ? [long, short] : [short];
+  const copies = copiesTexts(replica);
+  if (copies.length > 0) {
+    return copies;
   }
   if (log?.progress) {
-    return [say(words.progress, { ...log.progress })];
+    const { match, next } = log.progress;
+    const isSearch = match === undefined;
+    return [isSearch ? say(words.next_try, { index: next }) : say(words.progress, { match, next })];
   }
   if (skippedAtEnd(log) > 0) {
     return [words.skipped_repeat, words.skipped];
   }
-  return log?.snapshot ? [say(words.snapshot_up_to, { index: log.snapshot })] : [];
+  const index = log?.snapshot;
+  const forms = [words.snapshot_up_to_entry, words.snapshot_up_to];
+  return index ? forms.map((form) => say(form, { index })) : [];
 }
 
 /** Returns the index of the last skipped entry while it is among the newest, and otherwise 0. */

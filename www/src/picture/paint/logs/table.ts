@@ -44,11 +44,7 @@ export class LogTable {
     // Empty logs have nothing to explain, and neither has a cell that says “term 1”.
     const isEmpty = grid.last === 0;
     const explainsCommits = !isEmpty && scene.replicas.some(({ log }) => log?.commit !== undefined);
-    const explainsTerms =
-      !look.hidesTerms &&
-      (grid.rows[0]?.columns ?? []).some(
-        ({ w, isWorded }) => !isWorded || !spellsTerm({ w, h: plan.cellHeight }),
-      );
+    const explainsTerms = !look.hidesTerms && hasBareTerms(plan, grid);
     if (title && grid.map) {
       // The map has taken the legend's place.
       show("title", title, [explainsCommits, explainsTerms], () =>
@@ -168,6 +164,11 @@ export class LogTable {
         : undefined;
     return new LogGrid(rows, panes, heads.last, { folds, rowsAway, map });
   }
+}
+
+/** True if a cell shows its term as a bare digit, which the title or the legend must explain. */
+export function hasBareTerms({ cellHeight: h }: LogsPlan, { rows }: LogGrid): boolean {
+  return (rows[0]?.columns ?? []).some(({ w, isWorded }) => !isWorded || !spellsTerm({ w, h }));
 }
 
 /** True if the stamp of a harm takes the place of the legend and the map. */

@@ -54,7 +54,8 @@ export function drawMarks(brush: Brush, drawing: Drawing): void {
   for (const cell of namedCells(drawing, marks)) {
     trace(brush, { ...cell, corner: cell.h / 7 }, MARK.cell).stroke(edge, MARK.width - 1);
   }
-  const named = scene.replicas.filter(({ id }) => marks.names(id));
+  // A further ring would look like a third set of voters.
+  const named = scene.majorities ? [] : scene.replicas.filter(({ id }) => marks.names(id));
   // A mark on every replica would say nothing.
   for (const { id } of named.length < layout.count ? named : []) {
     const place = placeOf(drawing, { kind: "replica", id });

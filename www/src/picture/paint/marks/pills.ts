@@ -16,6 +16,7 @@ import {
   LINKED_MAX,
   NAMED_INSIDE,
 } from "../layout.js";
+import { copiesTexts } from "../logs/copies.js";
 import { shownClients } from "../world/clients.js";
 import { betweenRows, gutterWidth, inGutter, logBands } from "../world/gutter.js";
 import { regionHeadings } from "../world/regions.js";
@@ -107,7 +108,7 @@ function shortfallAt(
   return [{ texts: [words[shortfall]], paint }];
 }
 
-function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): Content[] {
+function contentsAt({ r }: Disc, replica: Replica, { scene, look, layout }: Picture): Content[] {
   const { kind, axis, logs } = layout;
   // Among small discs, only a faulty clock and a snapshot are rare enough for a pill.
   if (r < NAMED_INSIDE && !kind) {
@@ -116,9 +117,16 @@ function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): 
   const lacksRole = kind === "rows" && r < BOTH_CAPTIONS_FROM && logs?.label !== "role";
   // An axis shows the lease itself, and beside the times of reads it would seem to be one of them.
   const hidesLease = axis || scene.readTimes?.length;
+  // A caption may be about the count, for which a low row has no room. A change of voters has its own counters.
+  const lacksCount = look.marks && logs?.label === "name" && !scene.majorities;
+  const copies = lacksCount ? copiesTexts(replica).slice(-2) : [];
   return [
     ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
-    ...contentsOf(hidesLease ? { ...replica, leaseLeftUs: undefined } : replica),
+    // A lesson's text explains the hourglass, and its notes need the room.
+    ...contentsOf(hidesLease ? { ...replica, leaseLeftUs: undefined } : replica).map((it) =>
+      it.glyph === HOURGLASS && layout.style.overlays ? { ...it, texts: it.texts.slice(-1) } : it,
+    ),
+    ...(copies.length > 0 ? [{ texts: copies, isBelow: true }] : []),
     // The layout `disk` shows the write itself.
     ...(replica.isWriting && kind !== "disk"
       ? [{ texts: [words.pill_writing_to_disk, words.pill_writing], isBelow: true }]
@@ -196,9 +204,11 @@ export function contentsOf({
     const long = votes.length === 1 ? [say(words.pill_votes, { ...votes[0] })] : [];
     contents.push({ texts: [...long, say(words.pill_joint_votes, { votes: short }), short] });
   } else if (acknowledged?.[0]) {
-    const long =
-      acknowledged.length === 1 ? [say(words.pill_acknowledged, { ...acknowledged[0] })] : [];
-    contents.push({ texts: [...long, fractionsOf(acknowledged)], isBelow: true });
+    const { 0: first, 1: second } = acknowledged;
+    const texts = second
+      ? [say(words.pill_acknowledged_joint, { old: first.count, new: second.count })]
+      : [words.pill_acknowledged, words.pill_acknowledged_short].map((it) => say(it, { ...first }));
+    contents.push({ texts, isBelow: true });
   } else if (receiving !== undefined) {
     contents.push({ glyph: SHEET, texts: [`${Math.floor(receiving * 100)} %`] });
   } else if (successor !== undefined) {
@@ -221,7 +231,11 @@ export function contentsOf({
   if (waiting) {
     contents.push({
       glyph: HOURGLASS,
-      texts: [waiting > 99 ? "99+" : String(waiting)],
+      texts: [
+        say(words.pill_waiting, { count: waiting }),
+        say(words.pill_waiting_short, { count: waiting }),
+        waiting > 99 ? "99+" : String(waiting),
+      ],
       isBelow: true,
     });
   }

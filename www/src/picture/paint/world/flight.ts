@@ -1,9 +1,10 @@
 /** Puts the messages on their tracks, and groups equal ones. */
 
-import type { Message, Scene } from "../../scene/scene.js";
-import { type Disc, gapBetween, type Layout } from "../layout.js";
+import type { Message } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import { type Disc, gapBetween } from "../layout.js";
 import type { Look } from "../look.js";
-import { type Spot, spotOnTrack, type Track, trackBetween } from "./tracks.js";
+import { type Spot, sideTrack, spotOnTrack, type Track, trackBetween } from "./tracks.js";
 
 /** With more messages than this, equal ones that have just left one sender are grouped too. */
 const CROWD = 60;
@@ -29,14 +30,22 @@ export interface PlacedMessage {
   readonly ids: number[];
 }
 
-export function placeMessages(scene: Scene, layout: Layout): PlacedMessage[] {
+export function placeMessages({ scene, layout, look }: Picture): PlacedMessage[] {
   const flight: PlacedMessage[] = [];
+  const { spotlight } = look;
+  const followed = scene.messages.filter((it) => !spotlight?.about.length && spotlight?.lights(it));
   const lastOn = new Map<string, PlacedMessage>();
   for (const message of scene.messages) {
-    const track = trackBetween(layout, scene, message);
-    if (!track) {
+    const usual = trackBetween(layout, scene, message);
+    if (!usual) {
       continue;
     }
+    // On one line, two opposite arrows would not show which of them says what.
+    const isOpposed =
+      followed.includes(message) &&
+      followed.some(({ from, to }) => from === message.to && to === message.from);
+    const isStraight = usual.bend === 0 && !usual.corners && !usual.isCut;
+    const track = isOpposed && isStraight ? sideTrack(usual.from, usual.to) : usual;
     const spot = spotOnTrack(track, message.share);
     const link = `${message.from} ${message.to}`;
     const reach = message.label?.length ? REACH.labels : REACH.dots;

@@ -17,6 +17,8 @@ const LABELS_MAX = 10;
 /** If more messages than this could speak, a sender says the same sentence only once. */
 const FEW = 4;
 const SPEECHES_MAX = 5;
+/** A message that will be lost is placed after the other lit ones. */
+const DOOMED_RANK = 3.5;
 /** The distance between neighbours below which a sentence is said once. */
 const TIGHT_SPACING = 125;
 /** A line is split from `most` times the font's size on, or from `least` if it takes this `share` of a link. */
@@ -55,7 +57,9 @@ export function labelMessages(
   );
   const isLit = (message: Message) => look.spotlight?.lights(message) ?? false;
   const rank = ({ message }: PlacedMessage) =>
-    (speeches.has(message) ? 0 : isLit(message) ? 1 : 2) * 2 + Number(isRoutine(message));
+    message.isDoomed
+      ? DOOMED_RANK
+      : (speeches.has(message) ? 0 : isLit(message) ? 1 : 2) * 2 + Number(isRoutine(message));
   const isRows = layout.kind === "rows";
   const isPhoneRows = isRows && layout.width < PHONE_WIDTH;
   // A tall label in the gutter of a phone would hide the lanes and the arrowheads of the others.
@@ -140,7 +144,12 @@ function formsOf(
     const isLong = (width: number) =>
       width > LINE.most * size ||
       (width > LINE.share * layout.spacing && width > LINE.least * size);
-    const halved = lines.flatMap((line) => (isLong(brush.width(line)) ? halves(line) : [line]));
+    const parts = lines.map((line) => (isLong(brush.width(line)) ? halves(line) : [line]));
+    // A line that is no wider than another line's half gains nothing by being split.
+    const room = Math.max(...parts.flat().map((part) => brush.width(part)));
+    const halved = lines.flatMap((line, at) =>
+      brush.width(line) <= room ? line : (parts[at] ?? []),
+    );
     return [measured(brush, halved, size)];
   }
   const gutter = gutterWidth(layout);

@@ -33,7 +33,7 @@ export interface PlateRequest {
    */
   readonly isNeeded: boolean;
   /**
-   * True if the narrator follows the message. Its sentence may be far from the track too, but covers nothing.
+   * True if the narrator follows the message. Its label may be far from the track too, but covers nothing.
    * It gets a label as soon as there is room.
    */
   readonly isFollowed: boolean;
@@ -141,13 +141,13 @@ function choose(
   const sentences = labels.filter(({ isSentence }) => isSentence);
   const briefs = labels.filter(({ isSentence }) => !isSentence);
   const { message, track } = placed;
-  // The user's card may be so near a replica that no label fits between them.
+  // A client's card may be so near a replica that no label fits between them, and so may a neighbour.
   const isUsers = Math.min(message.from, message.to) === -PERSON;
   const attempts = [
     { forms: sentences, isFar: false },
     { forms: (isNeeded || isFollowed) && !track.corners ? sentences : [], isFar: true },
     { forms: briefs, isFar: false },
-    { forms: isUsers && !isNeeded && !track.corners ? briefs : [], isFar: true },
+    { forms: (isUsers || isFollowed) && !isNeeded && !track.corners ? briefs : [], isFar: true },
   ];
   const costOf = ({ label: { lines }, place }: Choice) =>
     place.cost +

@@ -1,20 +1,26 @@
-/** Draws the legend in a ring's corner. */
+/** Draws the ring's legend, in its corner, or else in one line beside the title of the logs. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
 import { gapToLine } from "../../canvas/hit.js";
 import type { Picture } from "../drawing.js";
 import { boxAround, type Disc, discIn, gapBetween } from "../layout.js";
+import type { LogGrid } from "../logs/grid.js";
+import { hasBareTerms } from "../logs/table.js";
 import { drawTimerSample } from "./discs.js";
 import { QUIET_DOT } from "./labels.js";
 
 const LEGEND = { x: 12, y: 10, line: 19, indent: 21, size: 12, clearance: 5 };
+/** The room for the word “Logs” in their title. */
+const TITLE_WIDTH = 48;
 
-/** Returns the place of the legend, if the ring has timers and its corner is free. */
+/** Returns the place of the legend, if the ring has timers and there is room. */
 export function placeRingLegend(
   brush: Brush,
-  { scene, layout }: Picture,
+  picture: Picture,
+  grid: LogGrid | undefined,
   taken: readonly Disc[],
 ): Disc | undefined {
+  const { scene, layout } = picture;
   if (
     !layout.style.hasRingLegend ||
     layout.kind ||
@@ -23,17 +29,9 @@ export function placeRingLegend(
   ) {
     return undefined;
   }
-  brush.font("left", 400, LEGEND.size);
-  const w =
-    LEGEND.indent + Math.max(brush.width(words.election_timer), brush.width(words.heartbeat));
-  const place = discIn({ x: LEGEND.x, y: LEGEND.y, w, h: 2 * LEGEND.line - LEGEND.clearance });
-  // The outline of a partition's side may run along the ring's upper left edge.
-  const [top, left] = [layout.replicas[0], layout.replicas.at(-1)];
-  const corner = [LEGEND.x + w, LEGEND.y + 2 * LEGEND.line] as const;
-  if (scene.cuts.length > 0 && top && left && gapToLine(top, left, ...corner) < top.r) {
-    return undefined;
-  }
-  return taken.every((other) => gapBetween(place, other) >= LEGEND.clearance) ? place : undefined;
+  return [inCorner(brush, picture), grid && inTitle(brush, picture, grid)].find(
+    (place) => place && taken.every((other) => gapBetween(place, other) >= LEGEND.clearance),
+  );
 }
 
 export function drawRingLegend(brush: Brush, place: Disc | undefined): void {
@@ -41,10 +39,42 @@ export function drawRingLegend(brush: Brush, place: Disc | undefined): void {
     return;
   }
   const { muted } = brush.theme;
-  const { x, y: top } = boxAround(place);
-  const [middle, y] = [x + LEGEND.indent / 3, top + LEGEND.indent / 3];
-  drawTimerSample(brush, middle, y);
-  brush.circle(middle, y + LEGEND.line, QUIET_DOT).fill(muted);
+  const { x, y: top, h } = boxAround(place);
+  const y = top + LEGEND.indent / 3;
+  const second =
+    h > LEGEND.line
+      ? { x, y: y + LEGEND.line }
+      : { x: x + widthOf(brush, words.election_timer) + LEGEND.clearance, y };
+  drawTimerSample(brush, x + LEGEND.indent / 3, y);
+  brush.circle(second.x + LEGEND.indent / 3, second.y, QUIET_DOT).fill(muted);
   brush.font("left", 400, LEGEND.size).text(words.election_timer, x + LEGEND.indent, y, muted);
-  brush.text(words.heartbeat, x + LEGEND.indent, y + LEGEND.line, muted);
+  brush.text(words.heartbeat, second.x + LEGEND.indent, second.y, muted);
+}
+
+function inCorner(brush: Brush, { scene, layout }: Picture): Disc | undefined {
+  const w = Math.max(widthOf(brush, words.election_timer), widthOf(brush, words.heartbeat));
+  // The outline of a partition's side may run along the ring's upper left edge.
+  const [top, left] = [layout.replicas[0], layout.replicas.at(-1)];
+  const corner = [LEGEND.x + w, LEGEND.y + 2 * LEGEND.line] as const;
+  if (scene.cuts.length > 0 && top && left && gapToLine(top, left, ...corner) < top.r) {
+    return undefined;
+  }
+  return discIn({ x: LEGEND.x, y: LEGEND.y, w, h: 2 * LEGEND.line - LEGEND.clearance });
+}
+
+/** The title's line is free unless it explains the logs. */
+function inTitle(brush: Brush, { layout: { logs } }: Picture, grid: LogGrid): Disc | undefined {
+  const w =
+    widthOf(brush, words.election_timer) + LEGEND.clearance + widthOf(brush, words.heartbeat);
+  if (!logs?.title || grid.map || hasBareTerms(logs, grid) || TITLE_WIDTH + w > logs.title.w) {
+    return undefined;
+  }
+  const { title } = logs;
+  const h = LEGEND.line - LEGEND.clearance;
+  return discIn({ x: title.x + title.w - w, y: title.y + (title.h - h) / 2, w, h });
+}
+
+/** Returns the width of an item, with its symbol. */
+function widthOf(brush: Brush, text: string): number {
+  return LEGEND.indent + brush.font("left", 400, LEGEND.size).width(text);
 }

@@ -22,14 +22,18 @@ export interface StoreLines {
   readonly pairs: readonly Pair[];
   /** The last line, which counts the omitted keys or says why there are none. */
   readonly note: string | undefined;
+  readonly isEmpty?: boolean;
   /** True if each value is on a line below its key. */
   readonly isStacked?: boolean;
 }
 
 /** Chooses the lines for a box of the given height. */
 export function storeLines({ store, status }: Replica, height: number): StoreLines {
-  if (status === "crashed" || !store || store.keys === 0) {
-    return { pairs: [], note: status === "crashed" ? words.off : store && words.empty };
+  if (status === "crashed" || !store) {
+    return { pairs: [], note: status === "crashed" ? words.off : undefined };
+  }
+  if (store.keys === 0) {
+    return { pairs: [], note: words.empty, isEmpty: true };
   }
   const room = clamp(1, Math.floor(height / LINE_HEIGHT_MIN), LINES_MAX);
   const pairs = store.pairs
@@ -43,18 +47,23 @@ export function storeLines({ store, status }: Replica, height: number): StoreLin
   };
 }
 
-/** Returns only the key last used, if the picture has a list of the others. */
+/** Returns only the key last used and a count of the others, if the picture has a list of them. */
 export function lastUsedLines(
   { id, store }: Replica,
   { scene, layout }: Picture,
+  height = Infinity,
 ): StoreLines | undefined {
   const row = layout.storeList && store?.keys ? scene.stores?.rows[0] : undefined;
-  if (!row) {
+  if (!row || !store) {
     return undefined;
   }
+  const own = row.versions.find(({ holders }) => holders.includes(id));
+  const count = store.keys - (own?.value === undefined ? 0 : 1);
+  // Without the note, the store would seem to have lost its other keys.
+  const note =
+    count > 0 && height >= 2 * LINE_HEIGHT_MIN ? say(words.more_keys, { count }) : undefined;
   // The logs also write an absent value as a dash.
-  const { value = "–" } = row.versions.find(({ holders }) => holders.includes(id)) ?? {};
-  return { pairs: [{ key: row.key, value }], note: undefined };
+  return { pairs: [{ key: row.key, value: own?.value ?? "–" }], note };
 }
 
 export function storeWidthInDisc(r: number): number {
@@ -67,9 +76,16 @@ export function boxWidthFor(brush: Brush, pairs: readonly Pair[]): number {
   return Math.ceil(Math.max(0, ...widths) / SQUEEZE) + 2 * PADDING;
 }
 
-/** Stacks the lines if they would be cut short in a box of this width. */
+/** Stacks the lines if they would be cut short in a box of this width. The value then takes the note's line. */
 export function stackedIfLong(brush: Brush, lines: StoreLines, w: number): StoreLines {
-  return { ...lines, isStacked: boxWidthFor(brush, lines.pairs) > w };
+  return boxWidthFor(brush, lines.pairs) > w
+    ? { ...lines, note: undefined, isStacked: true }
+    : lines;
+}
+
+function emptyText(brush: Brush, room: number): string {
+  const fits = brush.font("center", 400).width(words.empty_store) <= SQUEEZE * room;
+  return fits ? words.empty_store : words.empty_store_short;
 }
 
 function pairText({ key, value }: Pair, sign: string): string {
@@ -88,7 +104,7 @@ export function drawStoreBox(
   isInColumn = false,
 ): void {
   const { surface, line, ink, muted } = brush.theme;
-  const { pairs, note } = lines;
+  const { pairs } = lines;
   const count = lineCount(lines);
   const pitch = clamp(LINE_HEIGHT_MIN, (h - PADDING) / count, TEXT_MAX + 2 * PADDING);
   const room = w - 2 * PADDING;
@@ -106,7 +122,10 @@ export function drawStoreBox(
       Math.min(TEXT_MAX, 0.84 * pitch),
     ),
   );
-  const noteSize = pairs.length > 0 ? TEXT_MIN : Math.min(13, size);
+  // A column has the heading “store”. Elsewhere, a bare “empty” would seem to deny the log's entries.
+  const namesItself = lines.isEmpty && !isInColumn;
+  const note = namesItself ? emptyText(brush, w - PADDING) : lines.note;
+  const noteSize = pairs.length > 0 || namesItself ? TEXT_MIN : Math.min(13, size);
   const wanted = Math.max(
     (widest(texts) * size) / TEXT_MIN,
     brush.font("center", 400, noteSize).width(note ?? ""),
