@@ -4,6 +4,7 @@ import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
+import type { Variables } from "../../base/text/variables.js";
 import { tagOf } from "../../base/wasm/match.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
@@ -12,7 +13,6 @@ import { pagesOf } from "../ui/menu.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { actionMenuStyle } from "./menu/action-menu.css.js";
 import { placeMenu, type Surroundings, tetherOf } from "./menu/placing.js";
-import type { Variables } from "./menu/variables.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
 /** A line that opens more about the subject, and does not change the world. */

@@ -2,6 +2,7 @@
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
+import { type Variables, variablesOf } from "../../../base/text/variables.js";
 import { COMMANDS } from "../../../model/core/commands.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
@@ -9,7 +10,6 @@ import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
 import type { Surroundings } from "./placing.js";
-import { type Variables, variablesOf } from "./variables.js";
 
 export class StageMenu {
   readonly #host: RaftStage;

@@ -1,9 +1,9 @@
 /** Lists a replica's state by the names in Figure 2 of the Raft paper, which are not translated. */
-import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
-import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
-import type { FollowerView, ReplicaView } from "../../../../pkg/raftarium.js";
-import { replicaName } from "../../../base/text/names.js";
-import { counted } from "../../../base/text/say.js";
+import counts from "../../../../src/text/en/counts.json" with { type: "json" };
+import words from "../../../../src/text/en/stage-menus.json" with { type: "json" };
+import type { FollowerView, ReplicaView } from "../../../pkg/raftarium.js";
+import { replicaName } from "./names.js";
+import { counted } from "./say.js";
 
 export type Variables = Record<string, string | number>;
 
