@@ -107,10 +107,9 @@ test("the sentence names the awaited entry, and each step names its event", asyn
   await expect(sentence).toHaveText(
     "R2 leads term 1. 4 followers don't know yet that entry 2 is committed.",
   );
-  await expect(status).toHaveText(/^Just now: A message arrives: .* to R2.* commit/);
-  const event = await status.innerText();
+  await expect(status).toHaveText(/^Just now: R2: Committed .* commitIndex 1 → 2/);
   await button(cluster, "Step back").click();
-  await expect(status).toHaveText(event.replace("Just now:", "Next:"));
+  await expect(status).toHaveText(/^Next: A message arrives: .* to R2.* commit/);
   await expect(sentence).toContainText("needs a majority");
 });
 

@@ -138,6 +138,16 @@ export const laboratoryLayout = css`
     max-height: calc(var(--_line-row) + 2 * var(--_gap));
     overflow: auto;
   }
+  /* The changes come last in a step's text, so it grows over its neighbours instead of scrolling. */
+  .steps .status[data-step] {
+    z-index: 1;
+    align-self: end;
+    max-height: none;
+    background: color-mix(in srgb, var(--_accent) 12%, var(--_ground));
+  }
+  .steps:not(.site) .status[data-step] {
+    font-size: min(1em, 0.8125rem);
+  }
   .line .status[data-quiet] {
     position: absolute;
     width: 1px;

@@ -60,7 +60,7 @@ export const siteLayout = css`
     font-weight: 600;
   }
   /* A long sentence or failure grows over the picture, instead of moving it. */
-  .site .top .line > raft-now[waits] {
+  .site .top .line > :is(raft-now[waits], .status[data-step]) {
     z-index: 1;
     align-self: start;
     max-height: none;
@@ -172,6 +172,9 @@ export const siteLayout = css`
     }
     .site raft-stage[hidden] + * {
       flex-basis: calc(26rem + var(--_added-height, 0px));
+    }
+    .site .top .line > .status[data-step] {
+      font-size: 0.8125rem;
     }
     .site .line > .watch {
       max-width: 6em;

@@ -19,5 +19,5 @@ export function statusLine(state: State, hasControls: boolean, namesSubject: boo
       ? html`<b>${kind === "step_back" ? words.comes_next : words.just_now}</b>${space()}`
       : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
-  return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
+  return html`<p class="status" role="status" tabindex="-1" ?data-step=${kind === "step_forwards"} ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
 }

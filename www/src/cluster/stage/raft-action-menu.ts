@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import type { Variables } from "../../base/text/variables.js";
+import type { Variable } from "../../base/text/variables.js";
 import { tagOf } from "../../base/wasm/match.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
@@ -13,6 +13,7 @@ import { pagesOf } from "../ui/menu.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { actionMenuStyle } from "./menu/action-menu.css.js";
 import { placeMenu, type Surroundings, tetherOf } from "./menu/placing.js";
+import { variableList } from "./menu/variable-list.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
 /** A line that opens more about the subject, and does not change the world. */
@@ -24,7 +25,7 @@ export interface Opener {
 /** The height down to which the long list under “More” shrinks and scrolls, in pixels. */
 const LEAST_HEIGHT = 220;
 
-/** The number of the page that lists a replica's variables. */
+/** The number of the page that lists the variables. */
 const VARIABLES = -1;
 
 export class RaftActionMenu extends LitElement {
@@ -41,7 +42,7 @@ export class RaftActionMenu extends LitElement {
   };
   static override styles = [shared, actionMenuStyle];
   declare menu: Menu;
-  declare variables: readonly Variables[];
+  declare variables: readonly Variable[];
   declare openers: readonly Opener[];
   declare around: Surroundings;
   declare choose: (item: MenuItem) => void;
@@ -56,10 +57,16 @@ export class RaftActionMenu extends LitElement {
   /** The content and the surroundings for which the menu was last placed. */
   #placedFor = "";
   #hadFocus = true;
+  /** The greatest height of the variables since their page was opened. */
+  #tallest = 0;
 
   constructor() {
     super();
     this.page = 0;
+  }
+
+  get showsVariables(): boolean {
+    return this.page === VARIABLES;
   }
 
   override willUpdate(): void {
@@ -69,7 +76,7 @@ export class RaftActionMenu extends LitElement {
   override updated(changed: Map<string, unknown>): void {
     this.#place();
     if (changed.has("page") || (this.#hadFocus && !this.matches(":focus-within"))) {
-      this.renderRoot.querySelector<HTMLElement>("[role=menuitem]")?.focus();
+      this.renderRoot.querySelector<HTMLElement>(".variables, [role=menuitem]")?.focus();
     }
   }
 
@@ -96,7 +103,11 @@ export class RaftActionMenu extends LitElement {
         ${closeButton(words.close_the_menu, this.dismiss)}
         ${menu.note ? html`<small>${menu.note}</small>` : nothing}
       </header>
-      ${page === VARIABLES ? this.variables.map(variableList) : nothing}
+      ${
+        page === VARIABLES
+          ? html`<div class="variables" role="group" tabindex="0" aria-label=${menuWords.variables} @keydown=${this.#keydown}>${variableList(this.variables)}</div>`
+          : nothing
+      }
       <div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
         ${page !== 0 ? this.#groups(pages[page - 1] ?? []) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
         <div class="quiet" role="none">
@@ -109,6 +120,7 @@ export class RaftActionMenu extends LitElement {
 
   #turnTo(page: number): void {
     this.page = page;
+    this.#tallest = 0;
     this.explained = undefined;
   }
 
@@ -183,16 +195,18 @@ export class RaftActionMenu extends LitElement {
   /** Measures and moves the menu. That forces layouts, so frames that change nothing are skipped. */
   #place(): void {
     const { around, style, page } = this;
-    const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
-    // Longer values only make the menu grow, so that its items stay under the pointer.
+    const lines = this.renderRoot.querySelector(".variables, [role=menu]")?.textContent;
     const placedFor = JSON.stringify([around, this.menu.title, lines, page || this.explained]);
     if (placedFor === this.#placedFor) {
       return;
     }
     this.#placedFor = placedFor;
     style.maxHeight = "";
+    style.minHeight = "";
+    // The variables keep the room that their marks have needed, so that the menu does not move at each step.
+    this.#tallest = page === VARIABLES ? Math.max(this.#tallest, this.offsetHeight) : 0;
     // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
-    const h = this.offsetHeight + 1;
+    const h = (this.#tallest || this.offsetHeight) + 1;
     const leastH = page > 0 ? LEAST_HEIGHT : h;
     // Only the variables are read beside the logs.
     const logs = page === VARIABLES ? around.logs : undefined;
@@ -203,6 +217,7 @@ export class RaftActionMenu extends LitElement {
     style.left = `${place.x}px`;
     style.top = `${place.y}px`;
     style.maxHeight = page > 0 ? `${place.h}px` : "";
+    style.minHeight = `${this.#tallest}px`;
 
     const dots = tetherOf(place, around).map(({ x, y }) => `M${x - place.x} ${y - place.y}h0`);
     const [line, end] = this.renderRoot.querySelectorAll(".tether path");
@@ -210,19 +225,19 @@ export class RaftActionMenu extends LitElement {
     end?.setAttribute("d", dots.at(-1) ?? "");
   }
 
-  /** Returns the area that is within both the element and the window, relative to the stage. */
+  /**
+   * Returns the area that is within both the element and the window, relative to the stage. For the variables it ends
+   * with the stage, because the step buttons and the step's sentence are below.
+   */
   #visible() {
     const stage = (this.offsetParent ?? this).getBoundingClientRect();
-    const { bottom } = clusterRoot(this)?.host.getBoundingClientRect() ?? stage;
+    const whole = clusterRoot(this)?.host.getBoundingClientRect() ?? stage;
+    const { bottom } = this.showsVariables ? stage : whole;
     // A slide may scale the element.
     const scale = stage.height / this.around.height;
     const h = Math.min(bottom, innerHeight) / scale;
     return { x: 0, y: -stage.top / scale, w: this.around.width, h };
   }
-}
-
-function variableList(variables: Variables) {
-  return html`<dl>${Object.entries(variables).map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div> `)}</dl>`;
 }
 
 function nameOf(item: MenuItem): string {

@@ -54,6 +54,7 @@ export class RaftStage extends Part {
     "playing",
     "selected",
     "opened",
+    "beforeStep",
     "logs",
     "source",
     "offScreen",
@@ -111,6 +112,7 @@ export class RaftStage extends Part {
     this.#resized.observe(this);
     this.#forced.addEventListener("change", this.#recolour);
     document.addEventListener("pointerdown", this.#lookElsewhere, true);
+    document.addEventListener("click", this.#menu.clicked, true);
   }
 
   override disconnectedCallback(): void {
@@ -118,6 +120,7 @@ export class RaftStage extends Part {
     this.#resized.disconnect();
     this.#forced.removeEventListener("change", this.#recolour);
     document.removeEventListener("pointerdown", this.#lookElsewhere, true);
+    document.removeEventListener("click", this.#menu.clicked, true);
     this.#input.endPress();
   }
 

@@ -2,7 +2,13 @@
  * The state that all parts of the element render. This module does not depend on elements or on
  * Lit.
  */
-import type { Action, Notice, Recording, ShippedTitle } from "../../../pkg/raftarium.js";
+import type {
+  Action,
+  Notice,
+  Recording,
+  ReplicaDetail,
+  ShippedTitle,
+} from "../../../pkg/raftarium.js";
 import type { JournalLine } from "../../base/text/events/journal.js";
 import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
@@ -117,6 +123,8 @@ export interface State extends TimeState, OldFields {
   readonly hasEnded?: boolean;
   /** True from a step until the user or the host plays or pauses. @internal */
   readonly isStepping?: boolean;
+  /** The replicas before the latest step forward, until the run plays, moves elsewhere or gets an action. @internal */
+  readonly beforeStep?: readonly ReplicaDetail[] | undefined;
   /** True if the run has actions and was opened after its start, until the reader watches it from there or acts. @internal */
   readonly hasUnseenStart?: boolean;
   /** The link with actions that our own site has opened. It outlasts “Start again”. @internal */
@@ -208,6 +216,7 @@ export interface State extends TimeState, OldFields {
 export const OF_NEW_WORLD = {
   ...NO_TIME,
   ending: undefined,
+  beforeStep: undefined,
   inspected: undefined,
   pointing: undefined,
   whyTopic: undefined,

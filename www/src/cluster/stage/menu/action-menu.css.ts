@@ -162,25 +162,51 @@ export const actionMenuStyle = css`
       display: none;
     }
   }
+  .variables {
+    flex: auto;
+    padding: 0 0.25rem;
+    border-radius: 4px;
+    outline-offset: 0;
+    font-size: 0.75rem;
+    font-variant-numeric: tabular-nums;
+  }
   dl,
-  dl div {
+  dl div,
+  dd {
     display: flex;
     flex-wrap: wrap;
     column-gap: 0.3125rem;
+    margin: 0;
   }
   dl {
     justify-content: space-between;
     column-gap: 0.375rem;
-    margin: 0;
-    padding: 0 0.25rem 0.125rem;
-    font-size: 0.75rem;
-    font-variant-numeric: tabular-nums;
   }
-  dt {
+  .array {
+    width: 100%;
+  }
+  dt,
+  .variables p {
     color: var(--_muted);
   }
   dd {
-    margin: 0;
     font-weight: 650;
+  }
+  mark {
+    padding-inline: 0.125rem;
+    border: 1px solid var(--_accent);
+    border-radius: 4px;
+    background: var(--_tint);
+    color: inherit;
+  }
+  /* “Back” stands beside the note, so that a leader's list still fits into the ring. */
+  .variables p {
+    margin: 0.125rem 2.75rem 0.125rem 0;
+    font-size: 0.6875rem;
+  }
+  .variables:has(p) + [role="menu"] {
+    position: absolute;
+    inset: auto 0.25rem 0.25rem auto;
+    padding: 2px;
   }
 `;

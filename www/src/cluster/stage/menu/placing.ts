@@ -45,7 +45,7 @@ const DOT_SPACING = 6;
 
 /**
  * Places a menu so that the replicas stay free. It prefers a place next to its subject outside the ring, then one
- * inside, and then a farther one. Only if none is in sight, it covers replicas.
+ * inside, and then a farther one. It covers replicas only if no such place is in sight, or to spare the logs.
  */
 export function placeMenu(size: Size, around: Surroundings): Rect {
   const { subject, replicas, logs } = around;
@@ -57,7 +57,8 @@ export function placeMenu(size: Size, around: Surroundings): Rect {
   // The middle of the ring is often the only place that leaves the logs free.
   const leastGap = logs ? -RIM : GAP / 2;
   const isFree = replicas.every((disc) => gapBetween(discIn(near), disc) > leastGap);
-  return isFree ? near : (outside ?? near);
+  const hidesLogs = logs && outside && sharedArea(outside, logs) > sharedArea(near, logs);
+  return isFree || hidesLogs ? near : (outside ?? near);
 }
 
 /** Returns the nearest place in sight that leaves the replicas and the middle of their ring free. */

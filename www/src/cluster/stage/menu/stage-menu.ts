@@ -2,14 +2,26 @@
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
-import { type Variables, variablesOf } from "../../../base/text/variables.js";
-import { COMMANDS } from "../../../model/core/commands.js";
+import { COMMANDS, type Command } from "../../../model/core/commands.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
+import { clusterRoot } from "../../ui/cluster-root.js";
+import { hasModifier, shortcutKey } from "../../ui/keys.js";
 import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
 import type { Surroundings } from "./placing.js";
+import { variablesFor } from "./variable-list.js";
+
+/** Selects the parts that play and step. A narrow element has “One event” and the narrator's switch in the menu “…”. */
+const TIME_CONTROLS = "raft-transport, raft-more-menu";
+/** The commands whose keys also work while the variables have the focus. */
+const TIME_COMMANDS: readonly Command[] = [
+  COMMANDS.play,
+  COMMANDS.step,
+  COMMANDS.stepOverTicks,
+  COMMANDS.eventBack,
+];
 
 export class StageMenu {
   readonly #host: RaftStage;
@@ -30,12 +42,28 @@ export class StageMenu {
     this.#host.requestUpdate();
   }
 
-  /** Closes the menu if a press is outside it. */
+  /** Closes the menu if a press is outside it. The variables stay open while the user steps or plays. */
   pressed(event: Event): void {
-    const menu = this.#host.renderRoot.querySelector("raft-action-menu");
-    if (menu && !event.composedPath().includes(menu)) {
+    const menu = this.#element;
+    if (!menu) {
+      return;
+    }
+    const controls = clusterRoot(this.#host)?.querySelectorAll(TIME_CONTROLS) ?? [];
+    const inside = menu.showsVariables ? [menu, ...controls] : [menu];
+    if (!inside.some((part) => event.composedPath().includes(part))) {
       this.#host.controller.closeMenu();
     }
+  }
+
+  /** Treats a click by a key as a press, because the variables stay open when the focus leaves them. */
+  readonly clicked = (event: MouseEvent) => {
+    if (event.detail === 0 && this.#element?.showsVariables) {
+      this.pressed(event);
+    }
+  };
+
+  get #element() {
+    return this.#host.renderRoot.querySelector("raft-action-menu");
   }
 
   #menu(stage: Stage) {
@@ -50,7 +78,7 @@ export class StageMenu {
       subjectKey(opened),
       html`<raft-action-menu
         .menu=${menu}
-        .variables=${this.#variables(opened)}
+        .variables=${variablesFor(opened, state)}
         .openers=${this.#openers(opened)}
         .around=${this.#around(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}
@@ -61,19 +89,11 @@ export class StageMenu {
     );
   }
 
-  #variables(subject: Subject): Variables[] {
-    const { frame, run } = this.#host.controller.state;
-    const replica = subject.kind === "replica" && frame?.view.replicas[subject.id - 1];
-    return frame && replica
-      ? variablesOf(replica, run?.look(() => run.details.followers(frame.view, replica.id)) ?? [])
-      : [];
-  }
-
   #around(stage: Stage, subject: Subject): Surroundings {
     const { clientWidth: width, clientHeight: height, controller } = this.#host;
     const replicas = controller.state.frame?.view.replicas ?? [];
     const { zoom, layout } = stage;
-    const logs = subject.kind === "replica" ? layout.logs?.area : undefined;
+    const logs = layout.logs?.area;
     return {
       width,
       height,
@@ -149,8 +169,10 @@ export class StageMenu {
 
   readonly #left = ({ currentTarget, relatedTarget }: FocusEvent) => {
     // Without a related target, nothing has the focus or the window has lost it, so keep the menu
-    // open.
-    if (relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget)) {
+    // open. The variables also stay, because Tab passes other controls on its way to the step buttons.
+    const hasLeft =
+      relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget);
+    if (hasLeft && !this.#element?.showsVariables) {
       this.#host.controller.closeMenu();
     }
   };
@@ -160,6 +182,14 @@ export class StageMenu {
       event.preventDefault();
       event.stopPropagation();
       this.#close(subject);
+    } else if (this.#element?.showsVariables && !hasModifier(event)) {
+      const key = shortcutKey(event);
+      const command = TIME_COMMANDS.find(({ keys }) => keys.includes(key));
+      const pressesButton = key === " " && event.composedPath()[0] instanceof HTMLButtonElement;
+      if (command && !pressesButton && !event.defaultPrevented) {
+        event.preventDefault();
+        void command.run(this.#host.controller);
+      }
     }
   }
 }

@@ -3,15 +3,15 @@ import failures from "../../../../../src/text/en/failures.json" with { type: "js
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import { Due, type Notice } from "../../../../pkg/raftarium.js";
 import { joinPuts } from "../../../base/text/events/direct-puts.js";
-import { actionIn, withNotices } from "../../../base/text/events/journal.js";
+import { actionIn } from "../../../base/text/events/journal.js";
 import { nextEventText } from "../../../base/text/events/next-event.js";
-import { joined } from "../../../base/text/say.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { eventText, readReplicas, stepText } from "./step-text.js";
 
 /** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
 const TICKS_MAX = 100_000;
@@ -27,16 +27,26 @@ export class Steps {
 
   constructor(uses: Needs) {
     this.#uses = uses;
+    const { store } = uses;
+    const forget = () => store.state.beforeStep && store.set({ beforeStep: undefined });
+    store.observe({
+      moved: forget,
+      called: forget,
+      stateChanged: (_, { playing, isStepping }) => playing && !isStepping && forget(),
+    });
   }
 
   /** Plays the narrator's next sentence, or else runs to the next event that changes the picture. */
   next(): void {
-    const { status, actions, narrator } = this.#uses;
+    const { store, live, status, actions, narrator } = this.#uses;
     // The narrator would take the sentence under a hint for unread, and only show it again.
     status.endHint();
     actions.withWorld((run) => {
-      if (!narrator.stepsBySentence || !narrator.step(run)) {
+      const beforeStep = narrator.stepsBySentence && readReplicas(run);
+      if (!beforeStep || !narrator.step(run)) {
         this.forwards("visible");
+      } else if (run === live.run) {
+        store.set({ beforeStep });
       }
     });
   }
@@ -56,6 +66,8 @@ export class Steps {
     const { store, live, status, pace, actions } = this.#uses;
     pace.enter({ kind: "stepped" });
     actions.withWorld((run) => {
+      const beforeStep = readReplicas(run);
+      store.set({ beforeStep });
       for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
         const due = run.enter(nextEventText);
         const wasVisible = to === "visible" && watchNext(store.state, run);
@@ -65,7 +77,8 @@ export class Steps {
           return;
         }
         if (wasVisible ? wasVisible() : kind !== Due.Tick || to === "event") {
-          status.show(eventText(run, due, noticesOf(run, run.now.events)), "step_forwards");
+          const notices = noticesOf(run, run.now.events);
+          status.show(stepText(run, { due, notices }, beforeStep), "step_forwards");
           return;
         }
       }
@@ -111,7 +124,8 @@ export class Steps {
       const describe = () => {
         // The seek may have been cancelled, or a host's listener may have gone elsewhere.
         if (run === live.run && run.now.events === events - 1) {
-          status.show(eventText(run, run.look(nextEventText) ?? "", notices), "step_back");
+          const due = run.look(nextEventText) ?? "";
+          status.show(eventText(run, { due, notices }), "step_back");
         }
       };
       time.seek({ to: { events: Math.max(events - 1, 0) } });
@@ -174,14 +188,4 @@ function isDrawn(run: RunningWorld, client: number): boolean {
 function noticesOf(run: RunningWorld, events: number): Notice[] {
   const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= events);
   return joinPuts(past, actionIn).filter(({ event }) => event === events);
-}
-
-/** Describes an event and its first notable effect. `due` is the sentence for the scheduled event. */
-function eventText(run: RunningWorld, due: string, notices: readonly Notice[]): string {
-  const lines = withNotices([], notices, run.scenario.timing?.tick_us);
-  // An action from outside was not scheduled. The journal lists it before its effects.
-  const isAction = notices.some(({ what }) => "done" in what);
-  const cause = isAction ? lines[0]?.text : due;
-  const effect = lines.slice(isAction ? 1 : 0).find(({ weight }) => weight > 0);
-  return joined("sentences", [cause, effect?.text]);
 }

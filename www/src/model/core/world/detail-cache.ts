@@ -19,7 +19,7 @@ const STAGE_PAIRS = 32;
  * The largest cluster for which followers' progress is marked in the logs. With more replicas, the
  * rows are not tall enough for the marks.
  */
-const TRACKED_MAX = 9;
+export const TRACKED_MAX = 9;
 /** The maximum size of the detail cache and of the command cache. A full cache is cleared. */
 const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */

@@ -1,0 +1,136 @@
+/** The page “Variables” of a menu on the stage, while the reader steps. */
+import type { Locator, Page } from "@playwright/test";
+import words from "../../../src/text/en/stage-menus.json" with { type: "json" };
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { variableList, variablesFor } from "../../src/cluster/stage/menu/variable-list.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { violations } from "../access/axe.js";
+import { button } from "../arrangement/embed.js";
+import { choose, clickOnStage, expect, goTo, replica, view } from "../cluster.js";
+import { host } from "../element/host-page.js";
+import { type Laboratory, test } from "../laboratory/model.js";
+import { boxOf, overlap } from "../looks.js";
+import { use } from "../menus.mjs";
+import { textIn, textsIn } from "../rendered.js";
+
+function listOf(lab: Laboratory, id: number) {
+  return variableList(variablesFor({ kind: "replica", id }, lab.controller.state));
+}
+
+function stepToCommit(lab: Laboratory): void {
+  lab.open("log-repair", 565_000);
+  while (lab.view.replicas[0]?.commit_index === 3) {
+    lab.controller.step();
+  }
+  lab.drawFrame();
+}
+
+test("all values that a step has changed are marked with their old ones, until the next step", ({
+  lab,
+}) => {
+  stepToCommit(lab);
+  expect(textsIn(listOf(lab, 1), "mark")).toEqual(["3 → 4", "3 → 4", "R2:2 → 5", "R2:0 → 4"]);
+  expect(textIn(listOf(lab, 1))).toContain(words.next_index_shortcuts);
+  expect(textsIn(listOf(lab, 2), "mark")).toEqual([]);
+  expect(textIn(listOf(lab, 2))).not.toContain("nextIndex");
+  lab.controller.step();
+  expect(textsIn(listOf(lab, 1), "mark")).toEqual([]);
+});
+
+test("playing, a step back and an action clear the marks", ({ lab }) => {
+  const { controller } = lab;
+  for (const clear of [
+    () => controller.play(),
+    () => controller.steps.back(),
+    () => controller.apply({ time_out: { replica: 2 } }),
+  ]) {
+    stepToCommit(lab);
+    clear();
+    controller.pause();
+    lab.awaitSeek();
+    expect(textsIn([listOf(lab, 1), listOf(lab, 2)], "mark"), String(clear)).toEqual([]);
+  }
+});
+
+test("a step by sentences marks its changes too", ({ lab }) => {
+  lab.open("log-repair");
+  lab.controller.pace.speed = 0.1;
+  const marks = [];
+  while (lab.view.now_us < 565_000) {
+    COMMANDS.stepForward.run(lab.controller);
+    while (lab.controller.playing) {
+      lab.drawFrame();
+    }
+    expect(lab.controller.state.statusLine?.kind).not.toBe("step_forwards");
+    marks.push(...textsIn(listOf(lab, 1), "mark"));
+  }
+  expect(marks).toContain("R2:4 → 2");
+});
+
+test("a message's variables are its arguments from Figure 2", ({ lab }) => {
+  lab.open("log-repair", 545_000);
+  const [append] = readMessages(lab.simulation.messages(), Infinity).filter(({ to }) => to === 2);
+  const list = variablesFor({ kind: "message", id: append?.id ?? 0 }, lab.controller.state);
+  expect(textIn(variableList(list))).toMatch(
+    /^term 3 prevLogIndex 3 prevLogTerm 2 leaderCommit 3 .*entries\[\] 1 entry$/,
+  );
+});
+
+/** Opens a figure just before the leader learns of a rejection. A host's speed makes it step by events. */
+async function openFigure(page: Page, width: number): Promise<Locator> {
+  await page.setViewportSize({ width, height: 900 });
+  const tag = `<raft-cluster scenario="log-repair" level="steps" speed="0.1" paused></raft-cluster>`;
+  const cluster = await host(page, `<button>Elsewhere</button>${tag}`);
+  await goTo(cluster, 562_000);
+  return cluster;
+}
+
+for (const width of [750, 360]) {
+  test(`at ${width} px, the variables stay open beside the steps, and a step's whole text is in sight`, async ({
+    sharedPage: page,
+  }) => {
+    const cluster = await openFigure(page, width);
+    const menu = cluster.locator("raft-action-menu");
+    const status = cluster.locator("p.status");
+    await clickOnStage(cluster, 1);
+    await choose(cluster, "Variables");
+    await button(cluster, "Step forward").click();
+    await expect(menu.locator("mark")).toHaveText(["R2:4 → 2"]);
+    while (!(await status.innerText()).includes("commitIndex 3 → 4")) {
+      await button(cluster, "Step forward").click();
+      await view(cluster);
+      for (const part of [replica(cluster, 1), cluster.locator("raft-transport"), status]) {
+        expect(overlap(await boxOf(menu), await boxOf(part))).toBe(false);
+      }
+      expect(await status.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+    }
+    await use(cluster, "One event");
+    await button(cluster, "Play").click();
+    await expect(menu.locator("mark")).toHaveCount(0);
+    await expect(menu).toContainText("commitIndex");
+    await page.getByRole("button", { name: "Elsewhere" }).click();
+    await expect(menu).toHaveCount(0);
+  });
+}
+
+test("the keyboard steps from the variables and from the buttons, and Enter elsewhere closes them", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openFigure(page, 750);
+  const menu = cluster.locator("raft-action-menu");
+  await replica(cluster, 1).press("Enter");
+  await menu.getByRole("menuitem", { name: "Variables" }).press("Enter");
+  await expect(menu.getByRole("group", { name: "Variables" })).toBeFocused();
+  await page.keyboard.press(">");
+  await expect(menu.locator("mark")).toHaveText(["R2:4 → 2"]);
+  expect(await violations(page, { within: ["raft-cluster"] })).toEqual([]);
+  const step = button(cluster, "Step forward");
+  while (!(await step.evaluate((it) => it.matches(":focus")))) {
+    await page.keyboard.press("Tab");
+  }
+  await page.keyboard.press("Enter");
+  await expect(menu.locator("mark")).toHaveCount(0);
+  await expect(menu).toContainText("commitIndex");
+  await page.getByRole("button", { name: "Elsewhere" }).press("Enter");
+  await expect(menu).toHaveCount(0);
+});
