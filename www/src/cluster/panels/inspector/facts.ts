@@ -29,12 +29,6 @@ export function fact(name: string, value: unknown) {
     <dd>${value}</dd>`;
 }
 
-/** Renders a fact that is too long to share its line with another fact. */
-export function wideFact(name: string, value: unknown) {
-  return html`<dt>${name}</dt>
-    <dd class="wide">${value}</dd>`;
-}
-
 export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateResult) {
   const { counters, leader, violation, broken } = view;
   const membership = configurationOf(view);
@@ -49,24 +43,24 @@ export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateRe
     ${violation ? html`<p role="alert">${violationText(violation)}</p>` : nothing}
     ${broken.map((it) => html`<p>${say(words.went_on, { violation: violationText(it) })}</p>`)}
     ${fault ? html`<p>${fault}</p>` : nothing}
-    <dl class="pairs">
-      ${bugs.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${joined("items", bugs)}</strong>`)}
-      ${counters.stale_reads > 0 ? wideFact(words.stale_reads, html`<strong>${count(counters.stale_reads)}</strong>`) : nothing}
+    <dl>
+      ${bugs.length === 0 ? nothing : fact(words.bug_on_purpose, html`<strong>${joined("items", bugs)}</strong>`)}
+      ${counters.stale_reads > 0 ? fact(words.stale_reads, html`<strong>${count(counters.stale_reads)}</strong>`) : nothing}
       ${fact(words.leader, leader === undefined ? words.none : replicaName(leader))}
       ${fact(words.replicas, count(view.replicas.length))}
-      ${membership ? wideFact(words.membership, membershipText(membership)) : nothing}
-      ${membership ? wideFact(words.majority_name, majorityText(membership, view)) : nothing}
-      ${wideFact(words.reads, readsText(view.protocol.reads ?? { log: {} }))}
-      ${wideFact(
+      ${membership ? fact(words.membership, membershipText(membership)) : nothing}
+      ${membership ? fact(words.majority_name, majorityText(membership, view)) : nothing}
+      ${fact(words.reads, readsText(view.protocol.reads ?? { log: {} }))}
+      ${fact(
         words.election_timeout,
         say(words.from_to, {
           min: ticks(timing.election_timeout_ticks_min),
           max: ticks(timing.election_timeout_ticks_max),
         }),
       )}
-      ${wideFact(words.heartbeat, say(words.every, { ticks: ticks(timing.heartbeat_ticks) }))}
-      ${timing.retry_ticks ? wideFact(words.asks_again, say(words.after, { ticks: ticks(timing.retry_ticks) })) : nothing}
-      ${wideFact(words.digest, html`<span class="mono">${run.look((world) => world.digest())}</span>`)}
+      ${fact(words.heartbeat, say(words.every, { ticks: ticks(timing.heartbeat_ticks) }))}
+      ${timing.retry_ticks ? fact(words.asks_again, say(words.after, { ticks: ticks(timing.retry_ticks) })) : nothing}
+      ${fact(words.digest, html`<span class="mono">${run.look((world) => world.digest())}</span>`)}
     </dl>
     <details>
       <summary>

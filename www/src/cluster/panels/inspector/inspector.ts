@@ -49,25 +49,16 @@ export class RaftInspector extends Part {
     css`
       dl {
         display: grid;
-        grid-template-columns: auto 1fr;
+        grid-template-columns: fit-content(55%) 1fr;
         gap: 0.125rem 0.875rem;
         margin-block: 0.375rem;
       }
       dt {
         color: var(--_muted);
+        overflow-wrap: normal;
       }
       dd {
         font-variant-numeric: tabular-nums;
-      }
-      /* Show two facts per line, except for long facts. */
-      dl.pairs {
-        grid-template-columns: fit-content(35%) minmax(max-content, 1fr) auto 1fr;
-      }
-      dl.pairs :is(dd, dt:lang(zh)) {
-        overflow-wrap: break-word;
-      }
-      dl.pairs .wide {
-        grid-column: 2 / -1;
       }
       h2 small {
         color: var(--_muted);

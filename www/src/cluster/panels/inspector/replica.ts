@@ -28,7 +28,7 @@ import { counted, joined, say } from "../../../base/text/say.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { halvesOf } from "../../../base/wasm/membership.js";
 import { comparesLengths } from "../../../base/wasm/rules.js";
-import { fact, wideFact } from "./facts.js";
+import { fact } from "./facts.js";
 import { followerFacts } from "./followers.js";
 import { agreement, membershipFacts, receivingText } from "./members.js";
 
@@ -73,15 +73,15 @@ export function replicaFacts(
     ${part(
       words.fields_part,
       "votedFor, commitIndex, …",
-      () => html`<dl class="pairs">
+      () => html`<dl>
       ${fact("votedFor", view.voted_for === undefined ? words.none : replicaName(view.voted_for))}
       ${fact(words.leader, view.leader === undefined ? words.unknown : replicaName(view.leader))}
       ${fact("commitIndex", say(words.of, { part: count(view.commit_index), whole: count(view.log.last_index) }))}
       ${fact("lastApplied", count(view.last_applied))}
-      ${view.status === "running" ? wideFact(words.clock, clockText(view, nowUs)) : nothing}
+      ${view.status === "running" ? fact(words.clock, clockText(view, nowUs)) : nothing}
       ${
         timer
-          ? wideFact(
+          ? fact(
               view.role === "leader" ? words.heartbeat_timer : words.election_timer,
               say(words.of_ticks, {
                 elapsed: timer.elapsed,
@@ -90,16 +90,16 @@ export function replicaFacts(
             )
           : nothing
       }
-      ${receiving === undefined ? nothing : wideFact(words.receives_a_snapshot, receiving)}
-      ${view.lease_until_us === undefined ? nothing : wideFact(words.lease, leaseText(view.lease_until_us, nowUs))}
+      ${receiving === undefined ? nothing : fact(words.receives_a_snapshot, receiving)}
+      ${view.lease_until_us === undefined ? nothing : fact(words.lease, leaseText(view.lease_until_us, nowUs))}
       ${
         view.handing_over_to === undefined
           ? nothing
-          : wideFact(words.handing_over_to, replicaName(view.handing_over_to))
+          : fact(words.handing_over_to, replicaName(view.handing_over_to))
       }
-      ${view.waiting_reads > 0 ? wideFact(words.reads_waiting, count(view.waiting_reads)) : nothing}
-      ${view.waiting_requests > 0 ? wideFact(words.requests_waiting_for_a_leader, count(view.waiting_requests)) : nothing}
-      ${pending > 0 ? wideFact(words.requests_not_answered_yet, pending) : nothing}
+      ${view.waiting_reads > 0 ? fact(words.reads_waiting, count(view.waiting_reads)) : nothing}
+      ${view.waiting_requests > 0 ? fact(words.requests_waiting_for_a_leader, count(view.waiting_requests)) : nothing}
+      ${pending > 0 ? fact(words.requests_not_answered_yet, pending) : nothing}
     </dl>`,
     )}
     <div class="parts">
