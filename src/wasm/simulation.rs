@@ -16,7 +16,9 @@ use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
 use crate::sim::notice::Notice;
 use crate::sim::scenario::{self, ReadMode, Ruled, Scenario, ScenarioError, Shipped};
-use crate::sim::view::{MessageDetail, MessageKind, MessageView, PairView, ReplicaDetail, View};
+use crate::sim::view::{
+    DecisionView, MessageDetail, MessageKind, MessageView, PairView, ReplicaDetail, View,
+};
 use crate::sim::{BranchId, Compare, Recording, SeekRequest, SeekTo, Timeline, Tracing, World};
 
 /// The kind of the next due event.
@@ -338,6 +340,16 @@ impl Simulation {
     pub fn commit_at_crash(&self, id: f64) -> Result<f64, JsValue> {
         let id = self.known_replica(id)?;
         Ok(js_number(self.world().commit_at_crash(id).0))
+    }
+
+    /// Returns a replica's latest decision to refuse a vote or to reject entries, unless its term or its log
+    /// has changed since.
+    /// @internal
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = currentRefusal)]
+    pub fn current_refusal(&self, id: f64) -> Result<Option<Ts<DecisionView>>, JsValue> {
+        let id = self.known_replica(id)?;
+        self.world().current_refusal(id).map(give).transpose()
     }
 
     /// The digest of all that happened so far, in 16 hexadecimal digits.

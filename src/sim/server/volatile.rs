@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 use litemap::LiteMap;
 use raftarium_raft::kv::{ClientId, Store};
 use raftarium_raft::{
-    Decision, Effects, ElectionDecision, Input, LogIndex, Replica, ReplicaId, Role, Term,
-    VoteDecision,
+    Decision, Effects, ElectionDecision, Input, LogIndex, MatchDecision, Position, Replica,
+    ReplicaId, Role, Term, VoteDecision,
 };
 
 use super::fetch::LatestFetch;
@@ -48,6 +48,7 @@ pub(crate) struct Volatile {
     /// The replica's latest vote, denial, commit and read decisions, kept even after `decisions` has dropped
     /// them.
     pub(crate) latest: Latest,
+    last_refusal: Option<LastRefusal>,
     /// The number of steps that the replica has taken since it started.
     steps: u64,
     /// The number of pre-votes that the replica has started since the server last started.
@@ -69,6 +70,14 @@ pub(crate) struct Latest {
     pub(crate) commit: Option<DecisionView>,
     /// The latest decision on a read.
     pub(crate) read: Option<DecisionView>,
+}
+
+/// A refused vote or rejected entries, with the replica's term and the end of its log after that step.
+#[derive(Clone, Debug)]
+struct LastRefusal {
+    decided: DecisionView,
+    term: Term,
+    last_log: Position,
 }
 
 /// Summaries of a replica's state before and after a step.
@@ -113,6 +122,7 @@ impl Volatile {
             finished: Vec::new(),
             decisions: VecDeque::new(),
             latest: Latest::default(),
+            last_refusal: None,
             steps: 0,
             pre_votes_started: 0,
             fetched: 0,
@@ -206,6 +216,13 @@ impl Volatile {
             }
             let view = DecisionView { at_us, decision };
             self.latest.keep(&view);
+            if is_refusal(decision) {
+                self.last_refusal = Some(LastRefusal {
+                    decided: view.clone(),
+                    term: self.replica.term(),
+                    last_log: self.replica.log().last(),
+                });
+            }
             let is_pre_vote = matches!(
                 decision,
                 Decision::Election {
@@ -215,6 +232,15 @@ impl Volatile {
             self.pre_votes_started += u64::from(is_pre_vote);
             self.decisions.push_back(view);
         }
+    }
+
+    /// Returns the latest decision to refuse a vote or to reject entries, unless the replica's term or log
+    /// has changed since.
+    pub(crate) fn current_refusal(&self) -> Option<&DecisionView> {
+        let refusal = self.last_refusal.as_ref()?;
+        let is_current =
+            refusal.term == self.replica.term() && refusal.last_log == self.replica.log().last();
+        is_current.then_some(&refusal.decided)
     }
 
     fn summary(&self) -> RoleSummary {
@@ -248,5 +274,13 @@ pub(crate) fn role_kind(replica: &Replica) -> RoleKind {
         Role::PreCandidate(_) => RoleKind::PreCandidate,
         Role::Candidate(_) => RoleKind::Candidate,
         Role::Leader(_) => RoleKind::Leader,
+    }
+}
+
+fn is_refusal(decision: Decision) -> bool {
+    match decision {
+        Decision::Vote { decision, .. } => decision != VoteDecision::Granted,
+        Decision::Match { decision, .. } => decision != MatchDecision::Matched,
+        _ => false,
     }
 }

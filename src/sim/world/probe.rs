@@ -4,7 +4,7 @@
 use raftarium_raft::{Durable, LogIndex, Membership, Position, Replica, ReplicaId, Term};
 
 use super::World;
-use crate::view::Endpoint;
+use crate::view::{DecisionView, Endpoint};
 
 impl World {
     /// Returns a replica's durable state, from which it would restart after a crash.
@@ -24,6 +24,13 @@ impl World {
     #[doc(hidden)]
     pub fn commit_at_crash(&self, id: ReplicaId) -> LogIndex {
         self.server(id).commit_at_crash
+    }
+
+    /// Returns a replica's latest decision to refuse a vote or to reject entries, unless its term or its log
+    /// has changed since, or it has crashed.
+    #[doc(hidden)]
+    pub fn current_refusal(&self, id: ReplicaId) -> Option<&DecisionView> {
+        self.server(id).volatile()?.current_refusal()
     }
 
     /// Returns a replica, or `None` if it has crashed or is paused.

@@ -38,7 +38,8 @@ export class Selection {
   /**
    * Opens the “Why?” explanation for a subject. For a log entry, it explains why the entry is or is
    * not committed. For a replica, it explains the replica's first uncommitted entry, or its last
-   * entry if all are committed. If there is no entry to explain, it falls back to `askWhyNow`.
+   * entry if all are committed. If there is neither an entry nor a refusal to explain, it falls back to
+   * `askWhyNow`.
    */
   askWhyOf(subject: Subject | undefined): void {
     if (subject?.kind === "entry") {
@@ -57,6 +58,9 @@ export class Selection {
     const index = replica && run?.look((world) => entryThatMatters(world, replica));
     if (replica && index) {
       this.askWhy(replica.id, index);
+    } else if (subject && replica && run?.look((world) => world.currentRefusal(replica.id))) {
+      this.inspect(subject);
+      this.showPanel();
     } else {
       this.askWhyNow();
     }

@@ -119,7 +119,11 @@ export class RaftInspector extends Part {
         padding-block: 0.1875rem;
         border-bottom: 1px solid var(--_line);
       }
-      .decisions span {
+      .refusal {
+        margin-block-end: 0.5rem;
+        font-weight: 600;
+      }
+      :is(.decisions, .refusal) span {
         color: var(--_muted);
         font-size: 0.75rem;
         font-variant-numeric: tabular-nums;
@@ -176,6 +180,9 @@ export class RaftInspector extends Part {
         return detail
           ? replicaFacts(detail, frame.view as DeepRequired<View>, {
               why,
+              refusal: this.controller.state.shown.run?.look((world) =>
+                world.currentRefusal(subject.id),
+              ),
               open: this.open,
               entry:
                 this.controller.state.shown.run?.look((world) =>

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../../src/text/en/inspector.json" with { type: "json" };
 import type {
+  DecisionView,
   DiskView,
   PairView,
   ReplicaDetail,
@@ -35,6 +36,8 @@ import { agreement, membershipFacts, receivingText } from "./members.js";
 /** The state and callbacks for the inspector's expandable sections. */
 export interface Parts {
   readonly why: TemplateResult;
+  /** The replica's refusal of a vote or of entries, if its term and its log are still as they were then. */
+  readonly refusal: DecisionView | undefined;
   /** The index of the first entry that is not committed, or else of the last one. */
   readonly entry: number;
   /** The names of the expanded sections, which are the same for every replica. */
@@ -46,7 +49,7 @@ export interface Parts {
 }
 
 /**
- * Renders a replica: its quorum, the answer to “Why?”, and its state. The other sections are
+ * Renders a replica: its refusal, its quorum, the answer to “Why?”, and its state. The other sections are
  * collapsed, so that everything fits.
  */
 export function replicaFacts(
@@ -55,6 +58,7 @@ export function replicaFacts(
   parts: Parts,
 ) {
   const { view, timer_ticks: timer, pending_requests: pending, disk } = detail;
+  const { refusal } = parts;
   const role = roleName(view.role);
   const receiving = receivingText(view);
   const part = (name: string, gist: unknown, content: () => unknown) => html`<details
@@ -69,6 +73,7 @@ export function replicaFacts(
       ${replicaName(view.id)}
       <small>${say(words.state_in_term, { state: view.status === "running" ? role : statusName(view.status), term: view.term })}</small>
     </h2>
+    ${refusal ? html`<p class="refusal"><span>${seconds(refusal.at_us)}</span> ${decisionText(refusal.decision, undefined)}</p>` : nothing}
     ${agreement(detail, parts.entry)} ${parts.why}
     ${part(
       words.fields_part,
