@@ -289,22 +289,27 @@ function traceHead(path: Path2D, x1: number, y1: number, x2: number, y2: number)
 
 // --- lane names, axis and highlights ---
 
-/** Draws the lane names, the time axis and the line at the current time. */
-export function drawFrame(brush: CanvasBrush, { lanes, axis }: Picture, nowUs: number): void {
+/** Draws the lane names, the time axis and the line at the current time. The axis ends at `bottom`. */
+export function drawFrame(
+  brush: CanvasBrush,
+  { lanes, axis }: Picture,
+  nowUs: number,
+  bottom: number,
+): void {
   const { theme } = brush;
   const { width, height } = lanes;
   brush.bar(0, 0, LABELS, height, theme.ground);
-  brush.bar(0, height - FOOT, width, FOOT, theme.ground);
   brush.bar(LABELS - 1, 0, 1, height - FOOT, theme.line);
   brush.font("right", 600, 12);
   for (const place of lanes.places) {
     const name = place > 0 ? replicaName(place) : sentenceCase(clientName(-place));
     brush.text(name, LABELS - 7, laneY(lanes, place) ?? 0, theme.ink, LABELS - 10);
   }
-  axis.drawTimes(brush, height - FOOT, height - FOOT / 2 + 2);
+  brush.bar(0, bottom - FOOT, width, FOOT + 1, theme.ground);
+  axis.drawTimes(brush, bottom - FOOT, bottom - FOOT / 2 + 2);
   const now = axis.x(nowUs);
   if (now >= LABELS && now <= width) {
-    brush.bar(now - 1, 0, 2, height - FOOT, theme.accent.edge);
+    brush.bar(now - 1, 0, 2, bottom - FOOT, theme.accent.edge);
   }
 }
 

@@ -67,6 +67,8 @@ export class RaftSpacetime extends Part {
   #span: Span | undefined;
   #lengthUs = SPAN_FIRST_US;
   #lanes: Lanes = layOut(0, 0, undefined);
+  /** The scroll position of the lanes. It is kept here, because reading it would force a page layout. */
+  #scrollTop = 0;
   #relations: Uint8Array | undefined;
   #sampler: Downsampler | undefined;
   readonly #tiles = new Tiles();
@@ -166,6 +168,10 @@ export class RaftSpacetime extends Part {
           this.hovered = undefined;
         }}
         @wheel=${this.#gestures}
+        @scroll=${({ currentTarget }: Event) => {
+          this.#scrollTop = (currentTarget as Element).scrollTop;
+          this.#redraw();
+        }}
         @keydown=${this.#keydown}
       >
         <canvas aria-hidden="true"></canvas>
@@ -364,7 +370,9 @@ export class RaftSpacetime extends Part {
     const picture = { trace, lanes, axis, sampler: this.#sampler, relations: this.#relations };
     const missing = this.#tiles.draw(brush, picture);
     drawTerms(brush, picture);
-    drawFrame(brush, picture, this.controller.shown.frame?.nowUs ?? 0);
+    // The axis stays in sight if the lanes are too many for their box.
+    const bottom = Math.min(lanes.height, this.#scrollTop / this.#surface.zoom + room);
+    drawFrame(brush, picture, this.controller.shown.frame?.nowUs ?? 0, bottom);
     drawRing(brush, picture, this.selected, 3);
     drawRing(brush, picture, this.hovered?.row, 1.5);
     return missing;
