@@ -241,3 +241,21 @@ test("a figure ends on its last caption, within five seconds of its being read",
     expect([controller.state.hasEnded, controller.state.line?.text], name).toEqual([true, last]);
   }
 });
+
+test("the figures on elections and on Figure 8 end within a minute", ({ lab }) => {
+  const { controller } = lab;
+  controller.narrator.room = FIGURE;
+  for (const name of [
+    "election",
+    "tied-vote",
+    "shorter-log",
+    "overwritten-entry",
+    "protected-entry",
+  ]) {
+    play(lab, name);
+    for (let ms = 0; ms < 60_000 && !controller.state.hasEnded; ms += FRAME_MS) {
+      lab.drawFrame(FRAME_MS);
+    }
+    expect.soft(controller.state.hasEnded, name).toBe(true);
+  }
+});

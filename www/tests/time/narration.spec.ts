@@ -1,8 +1,9 @@
 /** Tests that a narration's steps follow the running world. */
 
+import { readFileSync } from "node:fs";
 import type { StoryStep } from "../../pkg/raftarium.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
-import { captionsAt } from "../../src/model/core/time/captions.js";
+import { captionsAt, mayNarrateRecording } from "../../src/model/core/time/captions.js";
 import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";
@@ -158,4 +159,20 @@ test("a recording keeps its own captions under a built-in title, but not the bui
   expect(captionsOf(builtIn)).toEqual([]);
   // A reader may have saved the run before a caption was reworded.
   expect(captionsOf(builtIn.with(0, { say: "An older wording." }))).toEqual([]);
+});
+
+test("more than half of each scenario's captions are those of 0.9.2, so its recordings count as built-in", ({
+  lab,
+}) => {
+  const file = new URL("../../../tests/promises/saved/0.9.2/captions.json", import.meta.url);
+  const saved: Record<string, string[]> = JSON.parse(readFileSync(file, "utf8"));
+  const takenForOwn = Object.entries(saved).filter(([name, captions]) => {
+    lab.open(name);
+    lab.apply({ crash: { replica: 1 } });
+    const recording = lab.simulation.recording();
+    const story = captions.map((say) => ({ say }));
+    lab.open({ ...recording, scenario: { ...recording.scenario, story } }, 1000);
+    return mayNarrateRecording(lab.controller.state);
+  });
+  expect(takenForOwn.map(([name]) => name)).toEqual([]);
 });

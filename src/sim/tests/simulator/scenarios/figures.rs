@@ -10,6 +10,7 @@ use super::show::{SECOND, Show, replica};
 const R1: ReplicaId = ReplicaId(1);
 const R2: ReplicaId = ReplicaId(2);
 const R3: ReplicaId = ReplicaId(3);
+const R4: ReplicaId = ReplicaId(4);
 
 /// Runs a scenario up to the moment of a caption. The first caption has the number 0.
 fn at_caption(name: &str, caption: usize) -> Show {
@@ -48,6 +49,13 @@ fn two_candidates_get_each_vote_once() {
 }
 
 #[test]
+fn a_tie_gives_each_candidate_two_votes() {
+    let show = at_caption("tied-vote", 4);
+    let votes = [R1, R2, R3, R4].map(|id| view_of(&show, id).voted_for);
+    assert_eq!(votes, [R2, R2, R4, R4].map(Some));
+}
+
+#[test]
 fn a_refusal_makes_the_leader_back_up() {
     let next_index_at = |caption| {
         let show = at_caption("log-repair", caption);
@@ -59,18 +67,33 @@ fn a_refusal_makes_the_leader_back_up() {
 }
 
 #[test]
-fn the_longest_log_is_refused_by_a_replica_that_has_not_voted() {
-    let show = at_caption("refused-vote", 5);
-    let voter = view_of(&show, R1);
-    assert_eq!(voter.term, view_of(&show, R2).term);
-    assert_eq!(voter.voted_for, None);
+fn an_outdated_log_is_refused_by_a_replica_that_has_not_voted() {
+    for (name, caption, candidate, voter) in [
+        ("shorter-log", 3, R3, R1),
+        ("refused-vote", 5, R2, R1),
+        ("protected-entry", 6, R3, R2),
+    ] {
+        let show = at_caption(name, caption);
+        let voter = view_of(&show, voter);
+        assert_eq!(voter.term, view_of(&show, candidate).term, "{name}");
+        assert_eq!(voter.voted_for, None, "{name}");
+    }
     let show = at_caption("refused-vote", 7);
     assert_eq!(view_of(&show, R2).voted_for, Some(R1));
 }
 
 #[test]
+fn the_leader_knows_that_a_majority_has_the_entry_that_is_later_overwritten() {
+    let show = at_caption("overwritten-entry", 4);
+    let leader = show.world.replica_detail(R1, 0).expect("it is there");
+    let follower = leader.followers.iter().find(|follower| follower.id == R2);
+    assert_eq!(follower.expect("R2 follows").match_index, LogIndex(2));
+    assert!(view_of(&show, R1).commit_index < LogIndex(2));
+}
+
+#[test]
 fn an_unfinished_put_takes_effect_without_an_answer() {
-    let show = at_caption("unfinished-put", 5);
+    let show = at_caption("unfinished-put", 7);
     assert_eq!(pairs(&show, R3), ["x=1"]);
     assert_eq!(answers(&show), []);
 }
@@ -97,7 +120,7 @@ fn terms_and_votes_persist_and_stores_are_rebuilt() {
 #[test]
 fn a_retry_is_answered_but_not_applied() {
     assert_eq!(pairs(&at_caption("retry", 2), R2), ["x=1"]);
-    let show = at_caption("retry", 6);
+    let show = at_caption("retry", 7);
     assert_eq!(answers(&show), [Answer::Written, Answer::Written]);
     for id in [R1, R2, R3] {
         assert_eq!(pairs(&show, id), ["x=2"]);
@@ -106,7 +129,7 @@ fn a_retry_is_answered_but_not_applied() {
 
 #[test]
 fn a_safe_read_waits_instead_of_returning_the_old_value() {
-    let show = at_caption("safe-read", 7);
+    let show = at_caption("safe-read", 6);
     assert_eq!(pairs(&show, R2), ["x=1"]);
     assert_eq!(view_of(&show, R2).waiting_reads, 1);
     let value = |text: &str| Answer::Value {
@@ -120,7 +143,7 @@ fn a_safe_read_waits_instead_of_returning_the_old_value() {
 
 #[test]
 fn a_snapshot_replaces_the_entries_on_both_replicas() {
-    for (caption, id) in [(3, R2), (5, R3)] {
+    for (caption, id) in [(1, R2), (5, R3)] {
         let show = at_caption("snapshot", caption);
         assert_eq!(view_of(&show, id).log.first_index, LogIndex(5));
         assert_eq!(pairs(&show, id), ["x=3", "y=2"]);
