@@ -263,7 +263,7 @@ mod with_python {
     fn a_pass_mentions_many_elections_without_a_fault() {
         let parts = [
             "many elections without a fault",
-            "what to check: A follower restarts",
+            "A follower restarts",
             "2 of 2 files pass",
         ];
         says(&mut two_files("restless"), 0, &parts);

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use raftarium_sentence::{Text, sentence};
 
 use super::outage::{Classified, Diagnosis, Outage, Reign};
-use super::rpc::RpcKind;
-use crate::data::failure::{Cause, Clue, Length};
-use crate::data::run::{FaultKind, Role, Step};
+use super::rpc::{RpcKind, classify};
+use crate::data::failure::{Cause, Citation, Clue, Length};
+use crate::data::run::{FaultKind, Message, Role, Step};
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
 /// replica sent at the same moment.
@@ -128,27 +128,36 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     let request = challenge.message;
     let (rival, at_us) = (run.name(request.from), request.sent_us);
     let event = sentence!(started_election, node = rival);
-    let from_leader = outage.messages.iter().filter(|Classified { message, .. }| {
-        let is_to_rival = message.to == request.from || request.from == reign.node;
-        message.from == reign.node
-            && is_to_rival
-            && (reign.from_us..at_us).contains(&message.sent_us)
-    });
-    let arrivals = from_leader.filter_map(|it| it.message.arrived_us);
-    let heard_us = arrivals.filter(|&us| us <= at_us).max();
+    let heard_us = last_heard_us(outage, reign, request);
     let (led, after) = (led(outage, reign), Length(at_us - reign.from_us));
     let silence_us = at_us - heard_us.unwrap_or(reign.from_us);
     let silence = Length(silence_us);
+    // A timer that the first heartbeat restarts allows no reign that is much shorter than this silence.
+    let may_be_ignored = heard_us.is_some()
+        && request.from != reign.node
+        && reigns.iter().any(|other| {
+            other.until_us < outage.until_us
+                && (other.until_us - other.from_us) * TIMEOUT_RATIO_MAX < silence_us
+        });
     // An inferred reign lasts until the next election, so only reported roles can show that a leader stepped
     // down earlier.
     let hint = if reign.until_us + SLACK_US < at_us {
+        if let Some(clue) = overtaken(outage, reign) {
+            diagnosis.hints.push(clue);
+            diagnosis.causes = vec![Cause::UnstableLeader];
+            return diagnosis;
+        }
         sentence!(stepped_down, led)
-    } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
+    } else if silence_us * 4 > (at_us - reign.from_us) * 3 && !may_be_ignored {
         if silence_us < SILENCE_US_MIN {
             return diagnosis;
         }
         diagnosis.causes = vec![Cause::RareHeartbeats];
-        sentence!(silent_before_election, led, silence, rival)
+        if request.from == reign.node {
+            sentence!(unheard_before_own_election, led, silence)
+        } else {
+            sentence!(unheard_before_election, led, silence, rival)
+        }
     } else if request.from == reign.node {
         // A timer that keeps running would end every reign, also those before the outage.
         let longest_us = outage
@@ -163,7 +172,10 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
             sentence!(deposed_itself, led, after)
         }
     } else {
-        sentence!(heartbeat_ignored, led, silence, rival)
+        // The rival's timeout is unknown, so it may have passed in full between two heartbeats. Even a very short
+        // silence proves nothing, because a late heartbeat may arrive just as the timer runs out.
+        diagnosis.causes = vec![Cause::UnstableLeader];
+        sentence!(heartbeat_late_or_ignored, led, silence, rival)
     };
     diagnosis.hints.push(challenge.clue(hint, request.from));
     diagnosis
@@ -199,6 +211,51 @@ fn challenge<'a, 'run>(outage: &'a Outage<'run>, reign: &Reign) -> Option<&'a Cl
             message.sent_us > reign.from_us && rpc.term.is_none_or(|term| term > reign.term)
         });
     later.find(is_request)
+}
+
+/// Returns the time at which the sender of a request for votes last heard from the leader during the reign. If the
+/// leader sent the request itself, any follower counts.
+fn last_heard_us(outage: &Outage, reign: &Reign, request: &Message) -> Option<u64> {
+    // The reign may have begun before the outage.
+    let run = outage.run;
+    let from_leader = run.messages.iter().filter(|message| {
+        let is_heard = if request.from == reign.node {
+            message.to < run.nodes.len()
+        } else {
+            message.to == request.from
+        };
+        message.from == reign.node && is_heard && message.sent_us < request.sent_us
+    });
+    let arrivals = from_leader.filter_map(|message| message.arrived_us);
+    arrivals
+        .filter(|us| (reign.from_us..=request.sent_us).contains(us))
+        .max()
+}
+
+/// Describes the message of a later term that made a leader step down, if there was one. The election of that term
+/// may have begun before the reign.
+fn overtaken(outage: &Outage, reign: &Reign) -> Option<Clue> {
+    if reign.term == 0 {
+        return None;
+    }
+    let run = outage.run;
+    let mut received = run.messages.iter().enumerate().filter(|(_, message)| {
+        let is_in_time = |us| us <= reign.until_us + SLACK_US;
+        message.to == reign.node
+            && message.from < run.nodes.len()
+            && message.arrived_us.is_some_and(is_in_time)
+    });
+    received.find_map(|(index, message)| {
+        let rpc = classify(&message.kind, &message.text);
+        let term = rpc.term.filter(|&term| term > reign.term)?;
+        let (led, rival) = (led(outage, reign), run.name(message.from));
+        let citation = Citation {
+            message: index,
+            node: message.from,
+        };
+        (!rpc.is_pre_vote)
+            .then(|| Clue::OfMessage(sentence!(overtaken, led, rival, term), citation))
+    })
 }
 
 /// Returns a clue that cites the message, if there is one, and points to its sender.

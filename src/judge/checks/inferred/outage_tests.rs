@@ -117,6 +117,74 @@ fn deposed_leaders_are_distinguished() {
     }
 }
 
+/// Returns the failure of a run in which n1 is elected in each round, and these messages follow.
+fn deposed(then: &str) -> Failure {
+    let election = "@000 n1 n2 request_vote term: @0\n@005 n1 n2 append term: @0";
+    let mut run = silent("", &format!("{election}\n{then}"));
+    for message in &mut run.messages {
+        if message.text.contains("lost: true") {
+            message.arrived_us = None;
+        }
+    }
+    read(&mut run);
+    run.failure.unwrap()
+}
+
+#[test]
+fn an_election_between_heartbeats_blames_both_their_interval_and_the_timer() {
+    // The first election begins just as a heartbeat arrives.
+    for election_ms in [337, 650] {
+        let failure = deposed(&format!(
+            "@335 n1 n2 append term: @0\n@{election_ms} n2 n1 request_vote term: @1"
+        ));
+        assert_eq!(failure.causes, [Cause::UnstableLeader]);
+        let hint = &failure.hints()[1];
+        assert!(
+            hint.contains("heartbeats") && hint.contains("election timer"),
+            "{hint}"
+        );
+    }
+}
+
+#[test]
+fn heartbeats_alone_are_not_blamed_if_another_reign_ended_far_sooner() {
+    let round = "@000 n1 n2 request_vote term: @0\n@005 n1 n2 append term: @0\n\
+                 @100 n2 n1 request_vote term: @1";
+    let short_reign =
+        "0 n1 n2 request_vote term: 1\n5 n1 n2 append term: 1\n15 n2 n1 request_vote term: 2";
+    for (before, cause) in [
+        ("", Cause::RareHeartbeats),
+        (short_reign, Cause::UnstableLeader),
+    ] {
+        let mut run = silent(before, round);
+        read(&mut run);
+        assert_eq!(run.failure.unwrap().causes, [cause]);
+    }
+}
+
+#[test]
+fn a_leader_whose_heartbeats_were_lost_is_not_called_silent() {
+    let lost = "@100 n1 n2 append term: @0, lost: true\n@200 n1 n2 append term: @0, lost: true";
+    for (election, fact) in [
+        ("n2 n1", "n2 heard nothing from it for 210 ms"),
+        ("n1 n2", "no follower heard from it for 210 ms"),
+    ] {
+        let failure = deposed(&format!("{lost}\n@216 {election} request_vote term: @1"));
+        assert!(failure.hints()[1].contains(fact), "{:?}", failure.hints());
+    }
+}
+
+#[test]
+fn a_leader_that_steps_down_for_an_earlier_election_of_a_later_term_is_not_blamed() {
+    let overtaken = deposed("@004 n3 n1 request_vote term: @1\n@006 n3 n1 append_res term: @1");
+    let hint = &overtaken.hints()[1];
+    assert!(hint.contains("n3 was already in term"), "{hint}");
+    assert_eq!(overtaken.causes, [Cause::UnstableLeader]);
+    let unprovoked = deposed("@010 n1 c1 redirect leader: n2");
+    let hint = &unprovoked.hints()[1];
+    assert!(hint.contains("a term that is not higher"), "{hint}");
+}
+
 #[test]
 fn a_leaders_timer_is_blamed_only_if_no_leader_lasted_much_longer() {
     let round = "@000 n1 n2 request_vote term: @0\n@005 n1 n2 append term: @0\n\
