@@ -21,6 +21,7 @@ mod datagram;
 mod escape;
 mod journeys;
 pub mod lock_step;
+mod minority;
 mod notes;
 mod pairs;
 mod retries;

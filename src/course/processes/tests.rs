@@ -1,6 +1,7 @@
 //! Tests the course's rules, with closures as replicas and a simulated clock.
 
 mod copies;
+mod elections;
 mod pairs;
 mod requests;
 

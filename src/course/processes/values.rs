@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hasher};
 
 use super::Simulator;
-use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Length, Names, Seconds};
+use crate::judge::failure::{
+    CAUSES_MAX, Cause, Citation, Clue, CourseClue, Length, Names, Seconds,
+};
 use crate::judge::inferred;
 
 /// The length of a key and of a value.
@@ -183,16 +185,17 @@ impl Trail {
 }
 
 impl Explanation {
-    /// Puts the evidence of an early `ok` first. The other causes remain, because a replica may have both mistakes.
-    pub(super) fn after(self, early: Option<Self>) -> Self {
-        let mut both = early.unwrap_or_default();
+    /// Puts other evidence first. These causes remain, because a replica may have both mistakes.
+    pub(super) fn after(self, first: Option<Self>) -> Self {
+        let mut both = first.unwrap_or_default();
         both.clues.extend(self.clues);
         both.causes.extend(self.causes);
         both.causes.dedup();
+        both.causes.truncate(CAUSES_MAX);
         both
     }
 
-    fn of(clue: CourseClue, citation: Option<Citation>, causes: &[Cause]) -> Self {
+    pub(super) fn of(clue: CourseClue, citation: Option<Citation>, causes: &[Cause]) -> Self {
         Self {
             clues: vec![Clue::Course(clue, citation)],
             causes: causes.into(),
@@ -244,7 +247,16 @@ impl Simulator {
             };
             Explanation::of(CourseClue::NeverReceived { node, holders }, None, causes)
         };
-        Some(rest.after(early))
+        let Some(minority) = self.minority_leader(by) else {
+            return Some(rest.after(early));
+        };
+        // A false leader does not explain why a replica lacks a value that it acknowledged itself.
+        let rest = if minority.explains_get && by != leader {
+            Explanation::default()
+        } else {
+            rest
+        };
+        Some(rest.after(early).after(Some(minority.explanation)))
     }
 
     /// Returns the evidence that no majority had a put's value at its `ok`, if the datagrams show that.
@@ -325,13 +337,7 @@ impl Simulator {
 
     /// Returns the causes for a replica that answers gets although it lacks a value that a majority got.
     fn why_answering(&self, by: usize, acknowledged_us: u64) -> &'static [Cause] {
-        let cut_us = self
-            .partition
-            .map(|place| self.recorder.run.faults[place].from_us);
         match self.claims.leads_since_us(by) {
-            Some(led_us) if !self.is_inside(Some(by)) && Some(led_us) > cut_us => {
-                &[Cause::VotesMiscounted]
-            }
             // The datagrams do not show whether the majority kept what it got.
             Some(led_us) if led_us > acknowledged_us => {
                 &[Cause::VotesForOlderLog, Cause::AnswersEarly]

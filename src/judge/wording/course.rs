@@ -38,6 +38,16 @@ impl fmt::Display for CourseClue {
                 out,
                 "{node} got the put's value at {at}, {before} before it answered the get."
             ),
+            Self::LedInMinority { node, at } => write!(
+                out,
+                "Judging by its messages, {node} began to lead at {at}, while it was cut off with \
+                 a minority. No majority can have voted for it."
+            ),
+            Self::NamedItselfInMinority { node, at } => write!(
+                out,
+                "{node} began to name itself as `leader` at {at}, while it was cut off with a \
+                 minority. Did it win with too few votes, or does it name itself before it has won?"
+            ),
             Self::LastMessage { at, text } => {
                 write!(out, "The last message to it, at {at}, was {text}")
             }

@@ -33,6 +33,16 @@ pub enum CourseClue {
         at: Seconds,
         before: Length,
     },
+    /// The messages show that the replica asked for votes and then led, both within a minority.
+    LedInMinority {
+        node: String,
+        at: Seconds,
+    },
+    /// Only the field `leader` suggests that the replica led within a minority.
+    NamedItselfInMinority {
+        node: String,
+        at: Seconds,
+    },
     LastMessage {
         at: Seconds,
         text: String,

@@ -41,7 +41,7 @@ pub use crate::data::command::Command;
 use crate::data::events::Step;
 
 /// The most causes that are named. A longer list would not narrow the search.
-pub(crate) const CAUSES_MAX: usize = 3;
+pub const CAUSES_MAX: usize = 3;
 
 /// The kind of a failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]

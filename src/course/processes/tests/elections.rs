@@ -1,0 +1,112 @@
+//! Tests what the failure of a wrong get says about the elections before it.
+
+use super::*;
+use crate::judge::run::Run;
+use Cause::{EntriesNotApplied, ReadBeforeApply, VotesMiscounted};
+
+/// A message between replicas: its time in milliseconds, its type, its term, and whether its sender names itself as
+/// the leader.
+type Sent = (u64, &'static str, u64, bool);
+
+fn send(simulator: &mut Simulator, from: usize, names_itself: bool, message: Value) {
+    let id = format!("{from:04X}");
+    let leader = if names_itself { &id } else { BROADCAST };
+    let text = with(with(message, "src", &*id), "leader", leader).to_string();
+    simulator.step(simulator.now_us + 1, Input::Datagram(from, text.as_bytes()));
+}
+
+/// Runs a test file in which a replica, the suspect, broadcasts these messages. Another replica copies each put to all,
+/// and acknowledges it. From `wrong_ms` on, `reader(suspect)` answers a get with nothing.
+fn wrong_get(events: &Value, messages: &[Sent], wrong_ms: u64, reader: fn(usize) -> usize) -> Run {
+    let fields = json!({ "events": events });
+    // The seed is fixed, so a first run shows which replica a partition cuts off.
+    let mut probe = simulator(&fields);
+    probe.step(1_100_000, Input::Clock);
+    let faults = &probe.recorder.run.faults;
+    let suspect = faults.first().map_or(0, |cut| cut.nodes[0]);
+    let writer = (suspect + 1) % 5;
+    let mut simulator = simulator(&fields);
+    let mut messages = messages.iter().peekable();
+    while !simulator.is_over() {
+        let commands = simulator.step(simulator.now_us + 10_000, Input::Clock);
+        let now_ms = simulator.now_us / 1_000;
+        while let Some(&(_, kind, term, names_itself)) = messages.next_if(|it| it.0 <= now_ms) {
+            let message = json!({ "dst": BROADCAST, "type": kind, "term": term });
+            send(&mut simulator, suspect, names_itself, message);
+        }
+        for command in commands {
+            let Command::Send(_, text) = command else {
+                continue;
+            };
+            let request: Value = text.parse().unwrap();
+            let ok =
+                json!({ "dst": request["src"], "type": "ok", "MID": request["MID"], "value": "" });
+            if request["type"] == "put" && now_ms < 900 {
+                let copy = json!({ "dst": BROADCAST, "type": "copy", "entry": request["value"] });
+                send(&mut simulator, writer, true, copy);
+                send(&mut simulator, writer, true, ok);
+            } else if request["type"] == "get" && now_ms >= wrong_ms {
+                send(&mut simulator, reader(suspect), true, ok);
+            }
+        }
+    }
+    simulator.verdict().run
+}
+
+/// Returns the failure of a run in which the suspect is in a minority from 1.0 or 1.1 s until 2 s.
+fn after_partition(messages: &[Sent], wrong_ms: u64, reader: fn(usize) -> usize) -> Failure {
+    let events = json!([{ "type": "part_hard", "time": 1 }, { "type": "part_end", "time": 2 }]);
+    let run = wrong_get(&events, messages, wrong_ms, reader);
+    run.failure.expect("it fails")
+}
+
+const WON_IN_MINORITY: [Sent; 2] = [
+    (1_400, "request_vote", 2, false),
+    (1_410, "append_entries", 2, true),
+];
+
+#[test]
+fn a_leader_of_a_minority_is_told_to_count_its_votes_also_after_the_partition() {
+    for wrong_ms in [1_500, 2_500] {
+        let failure = after_partition(&WON_IN_MINORITY, wrong_ms, |suspect| suspect);
+        assert_eq!(failure.causes, [VotesMiscounted]);
+        let hints = failure.hints();
+        assert!(hints[0].contains("began to lead at 1.4"), "{hints:?}");
+    }
+}
+
+#[test]
+fn a_leader_of_a_minority_is_named_first_if_another_replica_answers() {
+    let failure = after_partition(&WON_IN_MINORITY, 2_500, |suspect| (suspect + 2) % 5);
+    assert_eq!(
+        failure.causes,
+        [VotesMiscounted, ReadBeforeApply, EntriesNotApplied]
+    );
+}
+
+#[test]
+fn a_candidate_that_names_itself_in_a_minority_gets_a_question() {
+    let messages = [
+        (1_400, "request_vote", 2, true),
+        (2_300, "request_vote", 3, true),
+        (2_310, "append_entries", 3, true),
+    ];
+    let failure = after_partition(&messages, 2_500, |suspect| suspect);
+    assert!(failure.hints()[0].ends_with('?'), "{:?}", failure.hints());
+    assert_eq!(
+        failure.causes,
+        [VotesMiscounted, ReadBeforeApply, EntriesNotApplied]
+    );
+}
+
+#[test]
+fn votes_from_before_or_after_a_partition_are_not_doubted() {
+    for (asked_ms, won_ms) in [(950, 1_010), (950, 1_200), (1_400, 2_200)] {
+        let messages = [
+            (asked_ms, "request_vote", 2, false),
+            (won_ms, "append_entries", 2, true),
+        ];
+        let failure = after_partition(&messages, 2_500, |suspect| suspect);
+        assert_eq!(failure.causes, [ReadBeforeApply, EntriesNotApplied]);
+    }
+}
