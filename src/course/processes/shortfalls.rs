@@ -88,8 +88,23 @@ impl Simulator {
             .or_else(|| self.many_unanswered(run))
     }
 
+    /// Returns a problem that may have led to a run's failure. For example, an outage can make a message too long, and
+    /// each new leader is a chance for an old answer.
+    pub(super) fn background(&self, run: &Run, fault: Option<&Fault>) -> Option<Failure> {
+        // The failure for any other shortfall already describes its outage.
+        if matches!(fault, None | Some(Fault::TooFewMessages { .. }))
+            && let Some(outage) = self.long_outage(run)
+        {
+            return Some(outage);
+        }
+        let failure = run.failure.as_ref()?;
+        let elections = self.needless_elections(run)?;
+        let is_explained = elections.causes.iter().all(|&cause| failure.may_be(cause));
+        (!is_explained).then_some(elections)
+    }
+
     /// Describes the longest outage, if it is longer than a slow election.
-    pub(super) fn long_outage(&self, run: &Run) -> Option<Failure> {
+    fn long_outage(&self, run: &Run) -> Option<Failure> {
         let Range { start, end } = longest_outage(run)?;
         // Leave out the leader that ended the outage, unless it led for much of that time.
         let mut elections_us = run.reigns().into_iter().map(|reign| reign.state.at_us);

@@ -56,12 +56,10 @@ impl Simulator {
         }
         if run.failure.is_none() {
             run.warning = self.warning(&run);
-        } else if matches!(fault, None | Some(Fault::TooFewMessages { .. }))
-            && let Some(outage) = self.long_outage(&run)
-        {
-            // An outage may have led to this failure, for example by making a message too long.
-            run.notes
-                .insert(0, format!("{}. {}", outage.what, outage.hints().join(" ")));
+        } else if let Some(problem) = self.background(&run, fault) {
+            let mut sentences = problem.hints();
+            sentences.insert(0, format!("{}.", problem.what));
+            run.notes.insert(0, sentences.join(" "));
         }
         traceback::mention(&mut run);
         notes::explain_crash(&mut run, self.unread_after.as_deref());

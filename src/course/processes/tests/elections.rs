@@ -110,3 +110,22 @@ fn votes_from_before_or_after_a_partition_are_not_doubted() {
         assert_eq!(failure.causes, [ReadBeforeApply, EntriesNotApplied]);
     }
 }
+
+#[test]
+fn a_failing_run_notes_its_needless_elections() {
+    for (elections, is_noted) in [(2, false), (12, true)] {
+        let election = |term| {
+            let at_ms = term * 200;
+            [
+                (at_ms, "request_vote", term, false),
+                (at_ms + 10, "append_entries", term, true),
+            ]
+        };
+        let messages: Vec<Sent> = (1..=elections).flat_map(election).collect();
+        let run = wrong_get(&json!([]), &messages, 2_500, |suspect| suspect);
+        assert!(run.failure.is_some());
+        let note = run.notes.iter().find(|it| it.contains("elections began"));
+        assert_eq!(note.is_some(), is_noted, "{:?}", run.notes);
+        assert!(note.is_none_or(|note| note.contains("heartbeats")));
+    }
+}
