@@ -197,7 +197,7 @@ test("an arrow key that the cluster uses does not turn the host's page", async (
   expect(await heard.jsonValue()).toEqual(["Escape"]);
 });
 
-for (const line of ["Embed", "Export", "Make an exercise"]) {
+for (const line of ["Embed", "Export", "Make an exercise", "Help"]) {
   test(`the dialog of “${line}” has the keys, and Escape closes it`, async ({ page }) => {
     const cluster = await openElected(page);
     await call(cluster, (element) => element.apply({ crash: { replica: 5 } }));

@@ -182,7 +182,7 @@ export class RaftHelp extends Part {
       return html`<div @keydown=${this.#keydown}>${this.#topics("legend")}</div>`;
     }
     const { helpShown } = this.controller.state;
-    return html`<div popover role="dialog" aria-labelledby="title" @beforetoggle=${this.#toggling} @keydown=${this.#keydown}>
+    return html`<div popover role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${this.#toggling} @keydown=${this.#keydown}>
       ${dialogHeader(COMMANDS.help.label(), words.close_the_help, () => this.#popover?.hidePopover())}
       ${helpShown ? this.#topics(helpShown === "how" && this.hasList ? "faults" : "keys") : nothing}
     </div>`;
