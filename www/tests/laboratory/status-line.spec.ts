@@ -96,3 +96,21 @@ test("a step under a hint goes on to the next caption", ({ lab }) => {
   });
   expect(steps).toEqual([0, 1, 2]);
 });
+
+test("a hint does not bring back a status that has ended under it", ({ lab }) => {
+  const { controller } = lab;
+  const kinds = [false, true].map((plays) => {
+    lab.open({ replicas: 3, seed: 1 }, 1_000_000);
+    // From 1×, there is no narrator that clears the line.
+    controller.pace.speed = 1;
+    controller.steps.next();
+    controller.showHint("Press a key.");
+    if (plays) {
+      lab.playUntil(() => lab.view.now_us > 1_500_000);
+      controller.pause();
+    }
+    controller.endHint();
+    return controller.state.statusLine?.kind;
+  });
+  expect(kinds).toEqual(["step_forwards", undefined]);
+});

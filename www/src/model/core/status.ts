@@ -47,7 +47,7 @@ export class StatusLine {
   /** The wall time at which the line was last set. */
   sinceMs = 0;
   readonly #store: Store;
-  /** The status that the latest hint has covered. */
+  /** The status that the latest hint has covered, until that status reaches its end. */
   #covered: Status | undefined;
 
   constructor(store: Store) {
@@ -87,6 +87,9 @@ export class StatusLine {
       play: state.playing,
       first_event: view.events > 0,
     };
+    if (this.#covered && reached[this.#covered.end]) {
+      this.#covered = undefined;
+    }
     if (state.statusLine && (reached.timeout || reached[state.statusLine.end])) {
       this.clear();
     }
