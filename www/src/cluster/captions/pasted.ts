@@ -2,6 +2,7 @@
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import type { Attributes, Frame, System } from "../../base/text/snippets.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
+import { readScript } from "./script.js";
 
 export interface Pasted {
   /** A link, a scenario's name, or JSON. */
@@ -112,21 +113,18 @@ function systemsAfter(text: string): readonly System[] {
   return system ? [system] : ["mdbook", "markdown", "mdx", "reveal"];
 }
 
-function scriptIn(text: string): Pasted | undefined {
-  if (!text.includes('createElement("raft-cluster")')) {
+function scriptIn(written: string): Pasted | undefined {
+  const script = readScript(written);
+  if (!script) {
     return undefined;
   }
-  const settings = text.matchAll(
-    /\.(?:setAttribute\("([\w-]+)", |(\w+) = )("(?:[^"\\]|\\.)*")\)?;$/gm,
-  );
-  const given = Object.fromEntries(
-    [...settings].map(([, attribute, property, value = ""]) => [
-      attribute ?? property,
-      JSON.parse(value),
-    ]),
-  );
-  const source = "scenario" in given ? undefined : jsonIn(text);
-  return { ...withSource(given), ...(source && { source }), systems: ["npm"] };
+  const { settings, text } = script;
+  const source = "scenario" in settings ? undefined : jsonIn(text);
+  // The run may be in a variable or in another file, so the default scenario would be a guess.
+  if (!(source || settings.scenario || settings.link)) {
+    throw new Error(words.no_run_in_script);
+  }
+  return { ...withSource(settings), ...(source && { source }), systems: ["npm"] };
 }
 
 /** Returns the first frame that shows a cluster. */

@@ -16,7 +16,7 @@ export const EMBEDDING = new Lazy(async () => {
  * A mere link does not count, because logs, stories and students' codes have links too.
  */
 export function holdsEmbedding(text: string, kind: InputKind | undefined): boolean {
-  const hasTag = /<raft-cluster\s|\("raft-cluster"\)/.test(text);
+  const hasTag = /<raft-cluster\s|\(["']raft-cluster["']\)/.test(text);
   const hasFrame = /\b(player|frame|embed)\.html(\?\S*scenario=|(\?\S*)?#run\.)/.test(text);
   const hasLesson =
     /^ *(```|~~~).*\s+\{/m.test(text) && /"steps"\s*:/.test(text) && /"recording"\s*:/.test(text);
