@@ -236,3 +236,39 @@ test("a run that is too long or too large is refused, and the run and the draft 
   expect(author.controller.run === run).toBe(true);
   expect(textsIn(author.draft)[0]).toBe("Mine.");
 });
+
+test("“Undo” of a trial brings a pasted figure back, and no other run", () => {
+  const author = new Author('{"seed": 7}');
+  const { controller } = author;
+  const actions = () => author.simulation.recording().interventions ?? [];
+  const undo = () => {
+    controller.undo();
+    author.awaitSeek();
+    return actions().length;
+  };
+  author.actAt(1_000_000, put("1"));
+  author.actAt(2_000_000, CRASH);
+  author.actAt(3_000_000, put("2"));
+  const recording = author.simulation.recording();
+  const steps = stepsIn(author.draft);
+  expect(revise(controller, JSON.stringify({ title: "Mine", recording, steps })).isOpen).toBe(true);
+
+  // The first trial comes after all actions, and so starts no branch.
+  for (const us of [4_000_000, 1_500_000, 500_000, 2_000_000]) {
+    author.actAt(us, put("8"));
+    const tried = actions().length;
+    author.actAt(us + 100_000, put("9"));
+    expect(undo()).toBe(tried);
+    undo();
+    expect(author.view.now_us).toBe(us);
+    expect(actions()).toEqual(recording.interventions);
+    expect(stepsIn(author.draft)).toEqual(steps);
+    expect(asideIn(author.draft)).toEqual([]);
+  }
+  // The figure's own actions can still be taken back.
+  expect([undo(), undo()]).toEqual([2, 1]);
+
+  controller.open(recording);
+  author.actAt(1_500_000, put("8"));
+  expect(undo()).toBe(1);
+});

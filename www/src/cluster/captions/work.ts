@@ -84,6 +84,7 @@ export class Work {
     }
     this.drop(project);
     this.#current = project;
+    this.#controller.revisedActions = project.original?.actions ?? [];
   }
 
   drop(project: Project): void {

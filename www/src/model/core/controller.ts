@@ -5,7 +5,7 @@
  */
 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Action, Answer, Operation, ReadMode } from "../../../pkg/raftarium.js";
+import type { Action, Answer, Intervention, Operation, ReadMode } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { isLink } from "../../base/wasm/load.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -62,6 +62,8 @@ export class Controller extends Store {
   readonly ask: (operation: Operation, reads?: ReadMode, by?: By) => Promise<Answer>;
   /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
   guide: GuideListener | undefined;
+  /** The actions of the figure that the dialog “Embed” is revising. @internal */
+  revisedActions: readonly Intervention[] = [];
   /** @internal */
   readonly pace: Pace;
   /** @internal */
@@ -234,8 +236,8 @@ export class Controller extends Store {
 
   /** Returns to just before the last action, paused, on a branch without it. @internal */
   undo(): void {
-    const { pace, session } = this;
-    undoLastAction({ status: this.#status, actions: this.#actions, pace, session });
+    const { pace, session, revisedActions } = this;
+    undoLastAction({ status: this.#status, actions: this.#actions, pace, session }, revisedActions);
   }
 
   undoSetting(): void {

@@ -10,12 +10,11 @@ import { directPutText, joinPuts } from "../../../base/text/events/direct-puts.j
 import { say } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
 
-export function undoLastAction({
-  status,
-  pace,
-  actions,
-  session,
-}: Uses<"status" | "pace" | "actions" | "session">): void {
+/** `figure` holds the actions of a figure that is being revised. Taking back a change to it restores its later ones. */
+export function undoLastAction(
+  { status, pace, actions, session }: Uses<"status" | "pace" | "actions" | "session">,
+  figure: readonly Intervention[],
+): void {
   if (!actions.finishSeek()) {
     return;
   }
@@ -24,11 +23,20 @@ export function undoLastAction({
     const last = lastAction(done, run.scenario.timing.tick_us);
     if (!last) {
       status.show(words.no_action);
-    } else if (run.call("branches").room === 0) {
+      return;
+    }
+    const tree = run.call("tree");
+    const branch = branchOf(figure, tree);
+    const returns = branch !== undefined && leavesAt(last.before, done, figure);
+    if (!returns && run.call("branches").room === 0) {
       status.show(words.no_room_to_undo);
     } else {
       pace.pause();
-      session.replace(forkedAt(run.call("tree"), last.before));
+      session.replace(
+        returns
+          ? { ...tree, shown: { branch, ...last.before } }
+          : forkedAt(tree, last.before, branch),
+      );
       status.show(say(words.action_undone, { action: last.text }), "undone");
     }
   });
@@ -55,8 +63,34 @@ function prepares(one: Intervention, next: Intervention): boolean {
   return one.at_us === next.at_us && "mislead" in one.action && "request" in next.action;
 }
 
+/** Returns the number of the branch that has all of a figure's actions. */
+function branchOf(figure: readonly Intervention[], tree: Recording): number | undefined {
+  const actionsByBranch = [tree.interventions ?? []];
+  for (const { parent, left_at, interventions } of tree.branches ?? []) {
+    actionsByBranch.push([...before(left_at, actionsByBranch[parent] ?? []), ...interventions]);
+  }
+  // The author may have added actions at the figure's end, which a later branch has taken back.
+  const branch = actionsByBranch.findLastIndex((actions) => beginsWith(actions, figure));
+  return figure.length > 0 && branch >= 0 ? branch : undefined;
+}
+
+/** True if the action at this moment is the first that differs from the figure's, and has displaced some of those. */
+function leavesAt(moment: Moment, done: readonly Intervention[], figure: readonly Intervention[]) {
+  const kept = before(moment, done);
+  const hasSamePast = beginsWith(figure, kept) && before(moment, figure).length === kept.length;
+  return hasSamePast && figure.length > kept.length && !beginsWith(figure, done);
+}
+
+function before({ events }: Moment, actions: readonly Intervention[]): Intervention[] {
+  return actions.filter(({ after_events }) => after_events < events);
+}
+
+function beginsWith(actions: readonly Intervention[], first: readonly Intervention[]): boolean {
+  return JSON.stringify(actions.slice(0, first.length)) === JSON.stringify(first);
+}
+
 /** Returns the recording with a new, empty branch, which leaves the shown one at a moment and is shown instead. */
-function forkedAt(tree: Recording, moment: Moment): Recording {
+function forkedAt(tree: Recording, moment: Moment, figureBranch: number | undefined): Recording {
   const old = tree.branches ?? [];
   // The first branch has the number 0, and is not in the list.
   const ownerOf = (number: number): number => {
@@ -67,7 +101,10 @@ function forkedAt(tree: Recording, moment: Moment): Recording {
   // The branches of earlier undos are dropped if they were never used, so that they don't pile up.
   const kept = old.filter(
     ({ name, interventions }, at) =>
-      name || interventions.length > 0 || [...old, fork].some(({ parent }) => parent === at + 1),
+      name ||
+      interventions.length > 0 ||
+      at + 1 === figureBranch ||
+      [...old, fork].some(({ parent }) => parent === at + 1),
   );
   const branches = [...kept, fork].map((branch) => {
     const parent = old[branch.parent - 1];
