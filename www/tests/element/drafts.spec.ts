@@ -1,15 +1,20 @@
 /** An author's captions outlast changes to the run. These tests need no browser. */
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/embed.json" with { type: "json" };
 import { type Action, readLesson, type Step } from "../../pkg/raftarium.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { Draft } from "../../src/cluster/captions/draft.js";
 import { givenByLesson } from "../../src/cluster/captions/given.js";
 import { stepsOf } from "../../src/cluster/captions/moments.js";
 import { revise } from "../../src/cluster/captions/revise.js";
 import { Work } from "../../src/cluster/captions/work.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { Driver } from "../driver.js";
+import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { goOn, inCopy } from "../../src/model/core/world/copies.js";
+import { Driver, FRAMES_MAX } from "../driver.js";
 import { put } from "../lessons/learner.js";
 import { EVERY_CASE, seeds } from "../wide.js";
 import { CRASH, randomRun } from "./random-run.js";
@@ -271,4 +276,74 @@ test("“Undo” of a trial brings a pasted figure back, and no other run", () =
   controller.open(recording);
   author.actAt(1_500_000, put("8"));
   expect(undo()).toBe(1);
+});
+
+/** Steps through a scenario as a figure, and returns the moment of each caption's stop. */
+function stopsOf(author: Author, count: number): number[] {
+  const { controller } = author;
+  controller.narrator.room = { line: "reserved", ends: true };
+  controller.pace.speed = FIRST_SPEED;
+  author.goTo(0);
+  return Array.from({ length: count }, (_, step) => {
+    controller.steps.next();
+    for (let frame = 0; frame < FRAMES_MAX && controller.playing; frame += 1) {
+      author.drawFrame();
+    }
+    expect(controller.state.line?.fact).toMatchObject({ kind: "caption", step });
+    return author.view.now_us;
+  });
+}
+
+test("a gallery's caption rests on the picture that it has in the gallery", () => {
+  const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
+  const names = new Set(gallery.match(/(?<=scenario=")[\w-]+/g));
+  expect(names.size).toBeGreaterThan(10);
+  for (const name of names) {
+    const author = new Author(name);
+    const endsUs = stepsIn(author.draft).map(({ at_us = 0 }) => at_us);
+    const picturesAt = (timesUs: number[]) =>
+      inCopy(name, author.simulation.seed, (world) =>
+        timesUs.map((us) => {
+          goOn(world, us);
+          const { replicas, clients } = world.view();
+          return {
+            replicas: replicas.map((it) => [it.status, it.role, it.term, it.log, it.last_applied]),
+            requests: clients.map(({ current }) => current?.operation),
+            messages: readMessages(world.messages(), 100).map(({ id }) => id),
+          };
+        }),
+      );
+    // A figure also stops when its caption has been read, which may be before the next heartbeat leaves.
+    const stops = picturesAt(stopsOf(author, endsUs.length)).map((stop) => ({
+      ...stop,
+      messages: expect.arrayContaining(stop.messages),
+    }));
+    expect.soft(picturesAt(endsUs), name).toEqual(stops);
+    author.controller.session.detach();
+  }
+});
+
+test("a late first caption passes the opening, and keeps that in its own lesson", () => {
+  const story = [
+    { at_us: 1_000_000, say: "A leader has been elected." },
+    { at_us: 1_200_001, say: "It has crashed." },
+  ];
+  const actions = [{ at_us: 1_200_000, do: CRASH }];
+  const author = new Author(JSON.stringify({ seed: 7, story, actions }));
+  const steps = stepsIn(author.draft);
+  expect(steps.map(({ say, from_us }) => [say, from_us])).toEqual([
+    [story[0]?.say, 1_000_000],
+    [story[1]?.say, undefined],
+  ]);
+  expect(steps[0]?.at_us).toBeLessThan(1_200_000);
+  const recording = author.simulation.recording();
+  revise(author.controller, JSON.stringify({ title: "Mine", recording, steps }));
+  expect(stepsIn(author.draft)).toEqual(steps);
+});
+
+test("the first scenario offers its captions only if its figure was pasted", () => {
+  const author = new Author(FIRST_SCENARIO);
+  expect(textsIn(author.draft)[0]).toBe(words.run_starts);
+  revise(author.controller, `player.html?scenario=${FIRST_SCENARIO}`);
+  expect(textsIn(author.draft)).toEqual(readLesson(FIRST_SCENARIO).steps.map(({ say }) => say));
 });

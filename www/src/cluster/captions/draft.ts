@@ -155,11 +155,11 @@ export class Draft {
     return !isOldEnd && hasPast && nextUs >= entry.at_us;
   }
 
-  /** A pasted step keeps its own times. Any other caption takes those of its suggestion, which follow the run. */
+  /** A given caption keeps its own times. Any other takes those of its suggestion, which follow the run. */
   #rowOf(row: Row): Row {
     const { key, at_us, text, isRemoved } = row;
     const suggestion = this.#suggestionFor(row);
-    const times = row.given ? row : (suggestion ?? { key, at_us });
+    const times = row.given || row.restUs !== undefined ? row : (suggestion ?? { key, at_us });
     return { ...times, text, isRemoved, suggestion: suggestion?.text };
   }
 
@@ -185,7 +185,7 @@ export class Draft {
     const changeUs = this.#changeUs;
     const free = new Set(this.#suggested.filter(({ at_us }) => at_us < changeUs));
     return steps.map((given, index) => {
-      const { step, endUs } = given;
+      const { step, endUs, restUs } = given;
       const previousUs = steps[index - 1]?.endUs ?? 0;
       const beginUs = Math.max(previousUs, step.from_us ?? 0);
       const isEnd = ({ key }: Caption) => key.startsWith(END);
@@ -202,6 +202,7 @@ export class Draft {
         key: subject?.key ?? `given ${index}`,
         at_us,
         ...(lesson && { given }),
+        ...(restUs !== undefined && { restUs }),
         ...(step.from_us !== undefined && { from_us: step.from_us }),
         text: step.say ?? "",
         isRemoved: false,

@@ -1,11 +1,18 @@
 /** The captions with which a draft begins: those of an author's lesson, or of the scenario. */
-import { type Intervention, type Recording, readLesson } from "../../../pkg/raftarium.js";
+import {
+  type Intervention,
+  type Recording,
+  readLesson,
+  type Simulation,
+} from "../../../pkg/raftarium.js";
 import { translated } from "../../base/text/say.js";
 import type { WrittenLesson } from "../../base/text/snippets.js";
 import { enterCore, openLink } from "../../base/wasm/load.js";
+import { flightIn, timeoutsUs } from "../../model/core/narrator/facts.js";
+import { LAST_CAPTION_US } from "../../model/core/narrator/plot.js";
 import type { State } from "../../model/core/state.js";
-import { captionsAt, mayNarrateRecording } from "../../model/core/time/captions.js";
-import { inCopy } from "../../model/core/world/copies.js";
+import { mayNarrateRecording, narrationSeed } from "../../model/core/time/captions.js";
+import { goOn, inCopy } from "../../model/core/world/copies.js";
 import { captionTimes } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import type { GivenStep } from "./moments.js";
@@ -51,17 +58,47 @@ export function givenByLesson(lesson: WrittenLesson, run: RunningWorld): Given {
 }
 
 export function givenByScenario(state: State, run: RunningWorld): Given | undefined {
-  const captions = captionsAt(state, 0);
-  if (captions.length === 0) {
+  const { story, title } = run.scenario;
+  if (typeof story === "string" || story.length === 0 || narrationSeed(run) !== undefined) {
     return undefined;
   }
   const actions = mayNarrateRecording(state) ? run.openedActions : [];
-  const recording = run.enter((world) => world.recording());
-  const { scenario, seed, behaviour } = recording;
-  const asWritten = { scenario, seed, behaviour, interventions: actions };
-  const steps = inCopy(JSON.stringify(asWritten), seed, captionTimes).map((endUs, index) => ({
-    step: { say: translated(captions[index]?.say ?? "") },
-    endUs,
-  }));
-  return { title: translated(scenario.title ?? ""), steps, actions };
+  const { scenario, seed, behaviour } = run.enter((world) => world.recording());
+  const asWritten = JSON.stringify({ scenario, seed, behaviour, interventions: actions });
+  const timesUs = inCopy(asWritten, seed, captionTimes);
+  const changesUs = [...timesUs, ...run.scheduledUs, ...actions.map(({ at_us }) => at_us)];
+  const steps = inCopy(asWritten, seed, (world) =>
+    timesUs.map((endUs, index): GivenStep => {
+      const limitUs = Math.min(
+        timesUs[index + 1] ?? endUs + LAST_CAPTION_US,
+        ...changesUs.filter((us) => us > endUs),
+      );
+      // A late first caption passes an opening that is not the figure's topic.
+      const skip = index === 0 && endUs > 0 ? { from_us: endUs } : {};
+      const step = { say: translated(story[index]?.say ?? ""), ...skip };
+      return { step, endUs, restUs: restAfter(world, endUs, limitUs) };
+    }),
+  );
+  return { title: translated(title), steps, actions };
+}
+
+/**
+ * Returns the moment at which “Step forward” leaves a scenario's caption: just before the next message arrives or the
+ * next election timer runs out, and before `limitUs`. The world must not be past the caption's moment.
+ */
+function restAfter(world: Simulation, captionUs: number, limitUs: number): number {
+  goOn(world, captionUs);
+  for (;;) {
+    const arrivalsUs = flightIn(world).flatMap(({ held, view }) =>
+      held ? [] : (view.lost_us ?? view.arrive_us),
+    );
+    const stopsUs = [...arrivalsUs, ...timeoutsUs(world.view())].filter((us) => us > world.nowUs);
+    const stopUs = Math.min(limitUs, ...stopsUs);
+    const dueUs = world.dueAt() ?? Infinity;
+    if (dueUs >= stopUs) {
+      return Math.max(world.nowUs, stopUs - 1);
+    }
+    // This event may send a message that arrives sooner.
+    goOn(world, dueUs);
+  }
 }

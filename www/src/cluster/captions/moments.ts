@@ -21,6 +21,8 @@ export const END = "end";
 export interface GivenStep {
   readonly step: Step;
   readonly endUs: number;
+  /** A scenario's caption only appears at `endUs`, and rests on the picture of this moment. */
+  readonly restUs?: number;
 }
 
 export interface Caption {
@@ -33,6 +35,8 @@ export interface Caption {
   readonly from_us?: number;
   /** The moments by which each later consequence of the latest action has occurred, in order. */
   readonly changesUs?: readonly number[];
+  /** The moment at which the step of a scenario's caption ends, in place of those consequences. */
+  readonly restUs?: number;
   readonly given?: GivenStep;
 }
 
@@ -118,7 +122,10 @@ export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "
       writtenUs = Math.max(writtenUs, step.on ? step.at_us : Math.min(step.at_us, previousUs));
       return { ...step, say, at_us: writtenUs };
     }
-    const at_us = Math.max(leastUs, caption.changesUs?.findLast((us) => us < nextUs) ?? 0);
+    const { restUs, changesUs = [] } = caption;
+    const wantedUs =
+      restUs === undefined ? changesUs.findLast((us) => us < nextUs) : Math.min(restUs, nextUs - 1);
+    const at_us = Math.max(leastUs, wantedUs ?? 0);
     const from_us = Math.max(caption.from_us ?? 0, at_us - APPROACH_US);
     const skip = from_us > previousUs ? { from_us } : {};
     previousUs = at_us;

@@ -1,6 +1,7 @@
 /** An author's work in the dialog “Embed”. It outlives the dialog, which a change of the element's width replaces. */
 import type { Intervention } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../model/core/controller.js";
+import { FIRST_SCENARIO } from "../../model/core/state.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Draft } from "./draft.js";
 import { givenByLesson, givenByScenario, lessonIn } from "./given.js";
@@ -103,6 +104,11 @@ export class Work {
     // A lesson's file opens in the laboratory as it is, with its steps as the narration.
     const source = this.#current.original?.source ?? state.source;
     const lesson = typeof source === "string" ? lessonIn(source) : undefined;
-    return lesson ? givenByLesson(lesson, run) : givenByScenario(state, run);
+    if (lesson) {
+      return givenByLesson(lesson, run);
+    }
+    // The laboratory's opening is a blank sheet, whose captions its user has never seen.
+    const isOpening = state.source === FIRST_SCENARIO && !this.#current.original;
+    return isOpening ? undefined : givenByScenario(state, run);
   }
 }

@@ -7,7 +7,7 @@ import type { Quiet } from "../world/quiet.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 /** The last caption covers this much virtual time, in which the followers learn of a commit. */
-const LAST_CAPTION_US = 200_000;
+export const LAST_CAPTION_US = 200_000;
 /** A caption's event may never occur. It is awaited for this long after the last action. */
 const EVENT_US_MAX = 60_000_000;
 /** A cluster that could elect a leader gets this many election timeouts to do so. */
