@@ -359,3 +359,16 @@ test("diagram and told events survive a link and a reload", async ({ page }) => 
   await expect(sort).toHaveValue("messages");
   await expect(cluster.getByPlaceholder("a key, a kind")).toHaveValue("vote");
 });
+
+for (const moved of ["index.html", "?from=old-site"]) {
+  test(`a reload that is redirected to ${moved} keeps its new address`, async ({ page }) => {
+    const cluster = await openPage(page);
+    const location = new URL(moved, page.url()).href;
+    await page.route("**/", (route) => route.fulfill({ status: 302, headers: { location } }), {
+      times: 1,
+    });
+    await page.reload();
+    await ready(cluster);
+    expect(page.url().split("#")[0]).toBe(location);
+  });
+}
