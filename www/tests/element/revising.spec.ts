@@ -167,6 +167,28 @@ test("a pasted poster is kept, and “Include a picture” draws its moment", as
   await expect(code).toHaveValue(/^(?!.*at 0.345 s).*<svg/s);
 });
 
+test("a changed view reaches the code of a pasted figure", async ({ page }) => {
+  const { cluster, code, paste } = await openDialog(page);
+  const steps = [{ say: "First." }, { say: "Second.", layout: "disk" }];
+  const tag = (rest: string) => `<raft-cluster scenario="failover" ${rest}></raft-cluster>`;
+  const layouts = async () => (await code.inputValue()).match(/(?<=layout(="|":"))\w+/g) ?? [];
+  for (const [text, pasted, line, changed] of [
+    [tag(""), [], "Logs", ["rows"]],
+    [tag(""), [], "Disks", ["disk"]],
+    [tag('layout="rows"'), ["rows"], "Ring", []],
+    [JSON.stringify({ ...LESSON, steps }), ["disk"], "Logs", ["rows", "rows"]],
+    [tag('layout="rows"'), ["rows"], "Both", []],
+  ] as const) {
+    await paste(text);
+    expect(await layouts(), text).toEqual(pasted);
+    await page.keyboard.press("Escape");
+    await use(cluster, line);
+    await use(cluster, "Embed");
+    expect(await layouts(), line).toEqual(changed);
+  }
+  await expect(code).toHaveValue(/ link="#run/);
+});
+
 test("older code and plain tags open, and a text that can't be read changes nothing", async ({
   page,
 }) => {

@@ -36,6 +36,12 @@ function hasTask({ steps }: WrittenLesson): boolean {
   return steps.some(({ task }) => task);
 }
 
+/** Replaces the layout of a step or a tag. The ring is the default, and needs no name. */
+function withLayout<T extends Step | Attributes>(fields: T, layout: Step["layout"]): T {
+  const { layout: _, ...others } = fields;
+  return layout && layout !== "ring" ? { ...fields, layout } : (others as T);
+}
+
 /** The embeddings of a run, as it was at one moment. */
 export class Embeddings {
   readonly #original: Original | undefined;
@@ -46,6 +52,8 @@ export class Embeddings {
   /** The picture of the pasted tag's `poster`. */
   readonly #poster: string | undefined;
   readonly #layout: Step["layout"];
+  /** True if the author has chosen another view since the figure was pasted. */
+  readonly #hasNewView: boolean;
 
   constructor(controller: Controller, run: RunningWorld, original: Original | undefined) {
     this.#original = original;
@@ -60,6 +68,7 @@ export class Embeddings {
       this.#poster = fallbackPoster(run, controller.state, posterUs);
     }
     this.#layout = layoutOf(controller.state);
+    this.#hasNewView = original !== undefined && original.stageMode !== controller.state.stageMode;
   }
 
   /** The picture that the figure had, if it still belongs to the run. */
@@ -76,15 +85,18 @@ export class Embeddings {
   fromStart(): Embedding {
     const original = this.#original;
     const embedding = { ...this.#common(false), link: this.#startLink(this.#recording) };
-    // A scenario's name or JSON is easier to read and to edit than a link.
-    return original && this.#isUnchanged && !original.isLesson && !isLink(original.source)
+    // A scenario's name or JSON is easier to read and to edit than a link, but no attribute names a diagram.
+    const needsLink = !this.#isUnchanged || (this.#hasNewView && !this.#layout);
+    return original && !needsLink && !original.isLesson && !isLink(original.source)
       ? { ...embedding, scenario: original.source }
       : embedding;
   }
 
   withCaptions(draft: Draft): Embedding {
     const kept = draft.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
-    const steps = stepsOf(kept, this.#layout);
+    const steps = stepsOf(kept, this.#layout).map((step) =>
+      this.#hasNewView && this.#layout ? withLayout(step, this.#layout) : step,
+    );
     const given = draft.given?.lesson;
     // The link to a changed run has the lesson's rules, and must not have its old captions.
     const { recording, rules, ...others } = given ?? {};
@@ -111,10 +123,13 @@ export class Embeddings {
     const isSameKind = original?.isLesson === isLesson;
     const others = Object.entries(given ?? {}).filter(([name]) => !PLAYBACK.includes(name));
     const attributes: Attributes = isSameKind && given ? given : Object.fromEntries(others);
+    // The guide shows no diagrams, and each of its steps names its own layout.
+    const hasNewView = this.#hasNewView && (this.#layout !== undefined || !isLesson);
+    const layout = isLesson ? undefined : this.#layout;
     return {
       about: this.#about,
       picture: this.pastedPicture ?? this.#poster ?? this.#picture,
-      attributes,
+      attributes: hasNewView ? withLayout(attributes, layout) : attributes,
       hasOwnPlayback: isSameKind && given !== undefined,
       content: original?.keepsContent ? original.content : undefined,
       frame: original?.frame,

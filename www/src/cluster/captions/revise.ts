@@ -52,6 +52,7 @@ export function reopen(controller: Controller, project: Project): void {
   if (seen && controller.open(seen.recording)) {
     Work.of(controller).begin(project);
     pauseAt(controller, seen.nowUs);
+    controller.showAs(project.original?.stageMode ?? controller.state.stageMode);
     choicesIn(controller).pictured ||= project.original?.picture !== undefined;
   }
 }
@@ -84,6 +85,11 @@ function open(controller: Controller, pasted: Pasted): void {
   const isPaused =
     !attributes || "paused" in attributes || (isLink(source) && openLink(source).view?.paused);
   const isEdited = content !== undefined && !isOurs(content, run, lesson);
+  // Only a link has a view of its own, which the guide ignores. Any other run must not get the laboratory's last one.
+  const usual = !lesson && isLink(source) ? controller.state.stageMode : "ring";
+  const layout = lesson?.steps.at(-1)?.layout ?? attributes?.layout?.trim().toLowerCase();
+  const stageMode = LAYOUTS.find((name) => name === layout) ?? usual;
+  controller.showAs(stageMode);
   work.begin({
     original: {
       ...pasted,
@@ -92,6 +98,7 @@ function open(controller: Controller, pasted: Pasted): void {
       isLesson: lesson !== undefined,
       plays: !isPaused,
       actions: run.openedActions,
+      stageMode,
     },
   });
   work.kind = lesson ? "captions" : isAtMoment ? "moment" : "start";
@@ -105,10 +112,6 @@ function open(controller: Controller, pasted: Pasted): void {
         (world) => endOfPlotUs(world, false),
       );
   pauseAt(controller, isAtMoment || endUs === undefined ? undefined : endUs + 1);
-  const layout = LAYOUTS.find((name) => name === attributes?.layout);
-  if (layout) {
-    controller.showAs(layout);
-  }
   const choices = choicesIn(controller);
   choices.pictured = picture !== undefined;
   if (systems?.[0] && !systems.includes(choices.system)) {

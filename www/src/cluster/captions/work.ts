@@ -1,7 +1,7 @@
 /** An author's work in the dialog “Embed”. It outlives the dialog, which a change of the element's width replaces. */
 import type { Intervention } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../model/core/controller.js";
-import { FIRST_SCENARIO } from "../../model/core/state.js";
+import { FIRST_SCENARIO, type StageMode } from "../../model/core/state.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Draft } from "./draft.js";
 import { givenByLesson, givenByScenario, lessonIn } from "./given.js";
@@ -16,6 +16,8 @@ export interface Original extends Pasted {
   /** True if its readers need not press “Play”. */
   readonly plays: boolean;
   readonly actions: readonly Intervention[];
+  /** The laboratory's view when the figure was opened. */
+  readonly stageMode: StageMode;
   /** True if the tag's content is copied as it is. Only content that its author has edited is kept in `content`. */
   keepsContent: boolean;
   /** The pasted picture, until its author ticks or unticks its box. */
