@@ -189,6 +189,18 @@ test("a changed view reaches the code of a pasted figure", async ({ page }) => {
   await expect(code).toHaveValue(/ link="#run/);
 });
 
+test("an expression of JSX is kept, and an empty value alone is no sign of MDX", async ({
+  page,
+}) => {
+  const { dialog, code, paste } = await openDialog(page);
+  const start = '<raft-cluster scenario="failover" title="a={b}" paused=""';
+  await paste(`<script src="raftarium.js"></script>${start}></raft-cluster>`);
+  await expect(dialog.getByRole("combobox")).toHaveValue("html");
+  const tag = `${start} style={{fontSize: 14, color: "red"}}>\n<p>c={d}</p>\n</raft-cluster>\n`;
+  await paste(tag);
+  await expect(code).toHaveValue(tag);
+});
+
 test("older code and plain tags open, and a text that can't be read changes nothing", async ({
   page,
 }) => {

@@ -60,6 +60,8 @@ export interface Embedding {
   readonly attributes?: Attributes;
   /** True if those attributes replace the usual `parts`, `level` and `paused`. */
   readonly hasOwnPlayback?: boolean;
+  /** Attributes such as `style={{fontSize: 14}}`, which only MDX can have. */
+  readonly expressions?: readonly string[] | undefined;
   /** The author's markup between the tags, which replaces the description. */
   readonly content?: string | undefined;
   readonly frame?: Frame | undefined;
@@ -162,7 +164,8 @@ function tag(system: System, embedding: Embedding): string {
   // A handout needs its author's captions, whereas a picture says more than a run's description.
   const paragraph = content ?? (figure && !lesson ? "" : `<p>${about}</p>`);
   const run: Attributes = scenario ? { scenario } : { link };
-  const options = written(optionsOf(embedding, true), system);
+  const expressions = (system === "mdx" && embedding.expressions) || [];
+  const options = [written(optionsOf(embedding, true), system), ...expressions].join(" ");
   const attributes = lesson
     ? `${options} scenario='${lessonAttribute(link, lesson)}'`
     : `${written(run, system)}${options}`;

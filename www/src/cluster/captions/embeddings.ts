@@ -130,6 +130,7 @@ export class Embeddings {
       about: this.#about,
       picture: this.pastedPicture ?? this.#poster ?? this.#picture,
       attributes: hasNewView ? withLayout(attributes, layout) : attributes,
+      expressions: original?.expressions,
       hasOwnPlayback: isSameKind && given !== undefined,
       content: original?.keepsContent ? original.content : undefined,
       frame: original?.frame,

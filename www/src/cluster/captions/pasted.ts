@@ -9,6 +9,8 @@ export interface Pasted {
   readonly source: string;
   /** The attributes of the tag, or the frame's query, without `scenario` and `link`. */
   readonly attributes?: Attributes;
+  /** The attributes whose values are JSX expressions, as they were written. */
+  readonly expressions?: readonly string[];
   /** The markup between the tags, as it was written, without the dialog's picture. */
   readonly content?: string | undefined;
   /** The dialog's picture, as SVG on one line. */
@@ -21,6 +23,8 @@ export interface Pasted {
 }
 
 const START_TAG = /^<(?:"[^"]*"|'[^']*'|[^'">]+(?=['">]))*>/;
+/** An attribute such as `style={{fontSize: 14}}`. Quoted values and the tag's content are matched to skip them. */
+const EXPRESSION = /"[^"]*"|'[^']*'|>.*|\s(?!scenario=|link=)([\w-]+=\{(?:[^{}]|\{[^{}]*\})*\})/gs;
 const END_TAG = /<\/raft-cluster\s*>/i;
 /** The dialog's picture, in which a formatter may have broken the lines. For MDX, it is in an image's address. */
 const PICTURE =
@@ -66,9 +70,12 @@ function tagIn(text: string): Pasted | undefined {
   }
   const before = text.slice(0, text.indexOf(tags[0]));
   const isIndented = before.includes(".. raw:: html");
-  const [markup = "", after] = (isIndented ? tags[0].replace(/^ {3}/gm, "") : tags[0]).split(
+  const [written = "", after] = (isIndented ? tags[0].replace(/^ {3}/gm, "") : tags[0]).split(
     END_TAG,
   );
+  // A parser of HTML would end an expression at its first space.
+  const expressions = [...written.matchAll(EXPRESSION)].flatMap((found) => found[1] ?? []);
+  const markup = written.replace(EXPRESSION, (found, expression) => (expression ? "" : found));
   const [element] = parsed(markup, "raft-cluster");
   if (element?.getAttributeNames().some((name) => /["']/.test(name))) {
     throw new Error(words.cut_off);
@@ -80,9 +87,10 @@ function tagIn(text: string): Pasted | undefined {
   const inner = after === undefined ? undefined : markup.slice(start.length).trim();
   const [drawn, , encoded] = PICTURE.exec(inner ?? "") ?? [];
   const content = inner?.slice(drawn?.length).trim();
-  const isMdx = start.includes(' paused=""') || encoded !== undefined;
+  const isMdx = expressions.length > 0 || encoded !== undefined;
   return {
     ...withSource(attributesOf(element)),
+    expressions,
     // The dialog leaves out the paragraph below some pictures.
     content: drawn && content === "" ? undefined : content,
     picture: encoded ? decodeURIComponent(encoded) : drawn && onOneLine(drawn),
