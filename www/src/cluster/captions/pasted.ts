@@ -105,7 +105,7 @@ function onOneLine(svg: string): string {
     .split("\n")
     .map((line) => line.trim())
     .join("\n")
-    .replace(/>\n|\n(?=<|\/?>)/g, (found) => found.trim())
+    .replace(/>\n|\n(?=<)|\s(?=\/?>)/g, (found) => found.trim())
     .replaceAll("\n", " ");
 }
 
