@@ -183,6 +183,9 @@ test("on paper a light picture replaces the controls, unless the author has give
   const [inner, outer] = [await picture.boundingBox(), await cluster.boundingBox()];
   expect(inner?.height).toBeLessThan(outer?.height ?? 0);
   await expect(page.getByText("A caption.")).toBeVisible();
+  // A dark deck prints its background, so the dark text needs its own.
+  await expect(cluster).toHaveCSS("background-color", "rgb(255, 255, 255)");
+  await expect(cluster).toHaveCSS("print-color-adjust", "exact");
   await expect(cluster.locator("raft-event-list")).toBeVisible();
   await expect(
     cluster.locator(

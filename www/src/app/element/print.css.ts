@@ -11,7 +11,8 @@ export const printLayout = css`
     :host {
       /* A height that the host chose for the screen would cut the picture off, or leave a gap. */
       height: auto !important;
-      background: none;
+      /* A dark deck prints its own background, on which the dark text would be lost. */
+      print-color-adjust: exact;
       break-inside: avoid;
     }
     :host(:not([theme="dark"])) {
@@ -19,6 +20,10 @@ export const printLayout = css`
     }
     .instead {
       display: block;
+    }
+    /* On a slide, the figure's background may differ from the paper's. */
+    :host([data-fitted]) :is(.instead, .printout > p) {
+      padding-inline: 0.75em;
     }
     .cluster,
     .cluster.guided {
