@@ -92,3 +92,16 @@ test("a cluster that shows only its error has no fragments, until a script uses 
   await call(cluster, (element) => element.open("failover"));
   await expect(fragments).not.toHaveCount(0);
 });
+
+test("a figure in a block of its own shrinks only as far as its slide needs", async ({ page }) => {
+  await notes(
+    page,
+    `<body style="margin: 0"><div class="reveal ready"><div class="slides" style="height: 400px">
+    <section class="present"><div><raft-cluster id="high" level="steps" paused></raft-cluster></div>
+    </section><section>${TAG}`,
+  );
+  const figure = page.locator("#high");
+  await ready(figure);
+  const bottom = () => figure.evaluate((it) => it.getBoundingClientRect().bottom);
+  await expect.poll(async () => Math.abs((await bottom()) - 390)).toBeLessThanOrEqual(10);
+});

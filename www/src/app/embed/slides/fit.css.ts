@@ -14,6 +14,8 @@ export const fitStyle = `
   }
   /* This shrinks towards its bottom, because a slide with padding would count its unscaled bottom as overflow. */
   [data-fitted=slide] { margin: var(--_below) var(--_beside) 0; transform-origin: bottom; }
+  /* A negative margin would pass through a figure's own block, whose unscaled bottom would count as overflow. */
+  :where(div:not([hidden]):has(> [data-fitted])) { display: flow-root; }
   :where([data-fitted=guide]) { font-size: 20px; }
   .pdf-page:has([data-fitted]) { contain: strict; }
   /* Without ?print-pdf, reveal.js prints its slides as running text, and a story's steps follow one another. */
