@@ -48,7 +48,7 @@ test("every scenario that ships runs", ({ lab }) => {
 test("the menu leads with the gallery's figures, and has every successor", ({ lab }) => {
   const { shipped } = lab.controller.state;
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
-  const tags = [...gallery.matchAll(/<raft-cluster scenario="(.+)" level="steps" paused>/g)];
+  const tags = [...gallery.matchAll(/<raft-cluster scenario="([^"]+)" level="steps"/g)];
   const offered = chaptersOf(shipped).flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
   // Each figure is followed by its tag to copy.
   expect(tags.map(([, name]) => name)).toEqual(
