@@ -1,7 +1,7 @@
 /** At each stop of a figure, the picture points at what the caption says, and everything has its room. */
 import speech from "../../../src/text/en/speech.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
-import type { Action, StoryStep } from "../../pkg/raftarium.js";
+import type { Action, Scenario, StoryStep } from "../../pkg/raftarium.js";
 import { say } from "../../src/base/text/say.js";
 import { boxAround } from "../../src/picture/paint/layout.js";
 import { shownClients } from "../../src/picture/paint/world/clients.js";
@@ -22,6 +22,7 @@ function stopsIn(
   lab: Laboratory,
   timed: [number, ...Action[]][],
   captions: Record<number, string>,
+  more: Scenario = {},
 ): Stop[] {
   const start: Action[] = [{ time_out: { replica: 1 } }, { mislead: { client: 1, replica: 1 } }];
   const actions = [[10, ...start] as const, ...timed].flatMap(([ms, ...all]) =>
@@ -31,7 +32,7 @@ function stopsIn(
     ([ms, text]): StoryStep => ({ at_us: 1000 * Number(ms), say: text }),
   );
   const usual = { seed: 1, replicas: 3, network: LINK, client_network: LINK };
-  const settings = { candidates_catch_up: false, clients: { attempts_max: 1 } };
+  const settings = { candidates_catch_up: false, clients: { attempts_max: 1 }, ...more };
   const stops = stopsOf(lab, JSON.stringify({ ...usual, ...settings, actions, story }));
   return stops.slice(0, story.length);
 }
@@ -84,6 +85,30 @@ test("a lost message is called lost under the caption that follows it, and under
   expect(lost).toEqual([false, true, false]);
 });
 
+test("a reply is called lost if its leader crashes before it can commit", ({ lab }) => {
+  const labelsAfter = (ms: number) => {
+    const crash: [number, Action] = [ms, { crash: { replica: 1 } }];
+    const stops = stopsIn(lab, [[100, put("x", "1")], crash], { [ms]: "R1 crashes." });
+    return stops.flatMap(labelsOf);
+  };
+  expect(labelsAfter(126)).toContain(`✕ ${speech.lost_reply}`);
+  expect(labelsAfter(180)).toEqual([]);
+});
+
+test("a caption marks a snapshot that shows a quoted value", ({ lab }) => {
+  const timed: [number, ...Action[]][] = [
+    [100, put("x", "1")],
+    [200, { take_snapshot: { replica: 1 } }],
+  ];
+  const [stop] = stopsIn(
+    lab,
+    timed,
+    { 210: "All have x = 1." },
+    { snapshots: { retain_entries: 0 } },
+  );
+  expect([1, 2].map((id) => stop?.look.marks?.cells(id))).toEqual([[1, 2], [2]]);
+});
+
 test("a count of copies names its entry where several wait, and a store says that it is one", ({
   lab,
 }) => {
@@ -95,7 +120,11 @@ test("a count of copies names its entry where several wait, and a store says tha
   for (const size of [COLUMN, PHONE]) {
     const texts = stops.map((stop) => drawStop(stop, size).texts.map(({ mark }) => mark.text));
     const counts = texts.map((all) => all.find((text) => text.includes("1 copy")));
-    expect(counts[0]).toBe(say(words.copies_short, { count: 1, needed: 2 }));
+    // A phone has the count at the disc, where it always names its entry.
+    const copies = say(words.copies_short, { count: 1, needed: 2 });
+    expect(counts[0]).toBe(
+      size === PHONE ? say(words.copies_of_entry, { index: 2, copies }) : copies,
+    );
     expect(counts[2]).toMatch(/^entry 2: 1 copy/);
     expect(texts[2]).toContain(words.empty_store);
   }
@@ -124,9 +153,7 @@ function unexplained({ texts }: Drawn): string[] {
 test("at each stop of the gallery, every label is legible, and no arrow passes behind a card", ({
   lab,
 }) => {
-  // The default scenario has no captions, and no end.
-  const names = GALLERY.filter((name) => name !== "first-election");
-  const pictures = names.flatMap((name) => stopsOf(lab, name).map((stop) => drawStop(stop)));
+  const pictures = GALLERY.flatMap((name) => stopsOf(lab, name).map((stop) => drawStop(stop)));
   expect(pictures.length).toBeGreaterThan(100);
   expectNoFaults(pictures, (drawn) => {
     // A skipped command is struck out on purpose.

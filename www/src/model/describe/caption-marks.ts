@@ -1,5 +1,7 @@
 /** Finds the things in a scene that a caption points at: the entries that it quotes, and the losses of its time. */
+import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import type { MessageKind, Notice, StepSubject, View } from "../../../pkg/raftarium.js";
+import { lostWords } from "../../base/text/message-words.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { isSameLink } from "../../picture/paint/world/tracks.js";
 import { endOf, type Link, type Message, type Scene } from "../../picture/scene/scene.js";
@@ -18,13 +20,19 @@ const FLIGHT_MAX = 64;
 /** Returns the cells whose command a text quotes. Commands are the same in every language. */
 export function quotedCells(text: string, { replicas }: Scene): StepSubject[] {
   const tight = withTightSigns(text);
-  return replicas.flatMap(({ id: replica, log }) => {
-    const { last = 0, entries = [] } = text && log ? log : {};
-    return entries.flatMap(({ command = "" }, at) =>
-      quotes(tight, withTightSigns(command))
-        ? { cell: { replica, index: last - entries.length + 1 + at } }
-        : [],
-    );
+  const isQuoted = (command = "") => quotes(tight, withTightSigns(command));
+  return replicas.flatMap(({ id: replica, log, store }) => {
+    if (!text || !log?.entries) {
+      return [];
+    }
+    const replaced = log.last - log.entries.length;
+    // A snapshot's block shows its values until the store moves on.
+    const values = store?.applied === replaced ? store.pairs : [];
+    const isInSnapshot = values.some(({ key, value }) => isQuoted(`${key}=${value}`));
+    return [
+      ...Array.from({ length: replaced }, () => isInSnapshot),
+      ...log.entries.map(({ command }) => isQuoted(command)),
+    ].flatMap((isMarked, at) => (isMarked ? { cell: { replica, index: at + 1 } } : []));
   });
 }
 
@@ -58,6 +66,10 @@ export function withLosses(
     [from, to].every((id) => scene.replicas[id - 1]?.shortfall !== "cut_off");
   const flight = readMessages(rows, FLIGHT_MAX);
   const messages = scene.messages.map((message) => {
+    if (comesTooLate(message, scene, run)) {
+      const said = { label: [speech.lost], speech: lostWords("append_accepted") };
+      return { ...message, ...said, isDoomed: true, opacity: 1 };
+    }
     const row = flight.find(({ id }) => id === message.id);
     const detail = row && isNews(row) && !message.isDoomed && run.details.message(row.id);
     const full = detail && { ...row, ...detail };
@@ -80,6 +92,14 @@ export function withLosses(
       flash.kind === "lost" && flash.share < 1 && !lost.some((loss) => isSameLink(loss, flash)),
   );
   return { ...scene, messages: [...lost.map(lostMessage), ...messages], flashes };
+}
+
+/** True if a message acknowledges an entry whose leader has crashed before committing it. */
+function comesTooLate({ id, to }: Message, { replicas }: Scene, run: RunningWorld): boolean {
+  const { status, log } = replicas[to - 1] ?? {};
+  const body = status === "crashed" && run.details.message(id)?.body;
+  const reply = typeof body === "object" && "append_accepted" in body && body.append_accepted;
+  return reply && reply.match_index > (log?.commit ?? Infinity);
 }
 
 /** True for a loss at a cut that no longer exists. */

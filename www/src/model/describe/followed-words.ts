@@ -1,6 +1,6 @@
 /** Chooses the words of a message that the narrator follows, so that it says the thing that decides its fate. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
-import type { MessageKind, View } from "../../../pkg/raftarium.js";
+import type { Action, MessageKind, View } from "../../../pkg/raftarium.js";
 import { fullWords, lostWords, withLearners } from "../../base/text/message-words.js";
 import { say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -35,8 +35,8 @@ export function isDoomed(message: MessageInFlight, { cuts }: View): boolean {
 }
 
 /**
- * Adds its number to a write that is repeated after a timeout, or may have to be, because the scenario makes the
- * clients' network lose messages. A repeated get does no harm.
+ * Adds its number to a write that is repeated after a timeout. The user's write has it from the start if the scenario
+ * makes the clients' network lose messages. A repeated get does no harm.
  */
 function numbered(
   { body, from }: MessageInFlight,
@@ -50,13 +50,15 @@ function numbered(
   const waitedUs = view.now_us - (view.clients[-from - 1]?.current?.since_us ?? Infinity);
   const mayRepeat =
     waitedUs >= scenario.clients.request_timeout_us ||
-    scenario.actions.some(
-      ({ do: action }) =>
-        "set_client_network" in action &&
-        percentOf(action.set_client_network.quality.loss ?? 0) > 0,
-    );
+    (from === -PERSON && scenario.actions.some(({ do: action }) => losesRequests(action)));
   const number = say(speech.request_number, { sequence: body.request.command.sequence });
   return mayRepeat ? { speech: { lines: [...label, number] } } : undefined;
+}
+
+function losesRequests(action: Action): boolean {
+  return (
+    "set_client_network" in action && percentOf(action.set_client_network.quality.loss ?? 0) > 0
+  );
 }
 
 function wordsOf(

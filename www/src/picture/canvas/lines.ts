@@ -6,7 +6,7 @@ const WIDE = /[\p{sc=Han}\u3001-\u303f\uff01-\uff60]/u;
 const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者为 ]/u;
 const NEVER_LAST = /[\p{Ps}\p{Pi}已] *$/u;
 /** A term or an entry stays with its number. */
-const NEVER_APART = /(term|entry:?|任期|条目)\n\d/;
+const NEVER_APART = /(term|entry|任期|条目)\n\d/;
 
 let segmenter: Intl.Segmenter | undefined;
 

@@ -3,8 +3,11 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import type { Replica } from "../../scene/scene.js";
 
-/** Returns the count in ever shorter forms, or nothing if the replica has none. */
-export function copiesTexts({ log, standing }: Partial<Replica>): string[] {
+/**
+ * Returns the count in ever shorter forms, or nothing if the replica has none. It names its entry if several
+ * wait, or if it `isApart` from the log.
+ */
+export function copiesTexts({ log, standing }: Replica, isApart = false): string[] {
   const [tally, second] = log?.copies?.tallies ?? [];
   if (!log?.copies || !tally) {
     return [];
@@ -17,7 +20,7 @@ export function copiesTexts({ log, standing }: Partial<Replica>): string[] {
       );
   // A leader that votes counts its own copy once its disk has it.
   const isWriting = !second && tally.count === 0 && standing === "voter";
-  const texts = isWriting ? [words.no_copy_yet, ...counts.slice(1)] : counts;
-  const hasRivals = log.last - (log.commit ?? 0) > 1;
-  return hasRivals ? texts.map((copies) => say(words.copies_of_entry, { index, copies })) : texts;
+  const texts = isWriting ? [words.no_copy_yet, ...counts.slice(-1)] : counts;
+  const namesEntry = isApart || log.last - (log.commit ?? 0) > 1;
+  return namesEntry ? texts.map((copies) => say(words.copies_of_entry, { index, copies })) : texts;
 }

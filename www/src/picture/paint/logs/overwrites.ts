@@ -17,6 +17,8 @@ const SIZE = { ofHeight: 0.42, ofWidth: 0.25, most: 17 };
 const OVERLAP = 2;
 /** The room before a tag that follows the cells. */
 const GAP = 5;
+/** A long tag may be this much wider than its frame. */
+const OVERHANG = 24;
 
 export function drawOverwrites(brush: Brush, drawing: Drawing): void {
   const { scene, grid } = drawing;
@@ -36,7 +38,7 @@ export function drawOverwrites(brush: Brush, drawing: Drawing): void {
       brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
     }
     const word = end >= first ? "replaced" : "deleted";
-    const tag = placeTag(brush, drawing, { replica, first, word, cells });
+    const tag = placeTag(brush, drawing, { replica, first, word, cells, isSeveral: last > first });
     // Several rows may share the place among the indices.
     if (tag && tags.every((other) => gapBetween(tag, other) >= 0)) {
       tags.push(tag);
@@ -50,12 +52,13 @@ export function drawOverwrites(brush: Brush, drawing: Drawing): void {
 interface Framed extends Pick<Overwrite, "replica" | "first"> {
   readonly word: "replaced" | "deleted";
   readonly cells: Rect | undefined;
+  readonly isSeveral: boolean;
 }
 
 /** Finds a place that covers no entry: between the rows, or after the row's last cell, or else among the indices. */
 function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefined {
   const { scene, layout, grid } = drawing;
-  const { replica, first, word, cells } = framed;
+  const { replica, first, word, cells, isSeveral } = framed;
   const { logs } = layout;
   const row = grid?.rowOf(replica);
   // An entry without a cell is named at its log, or else at its replica.
@@ -67,9 +70,12 @@ function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefin
   const { x, y, w, h } = anchor;
   const size = clamp(TEXT_MIN, Math.min(SIZE.ofHeight * h, SIZE.ofWidth * w), SIZE.most);
   const numbered = measureTag(brush, say(words[`entry_${word}`], { index: first }), TEXT_MIN);
-  const forms = cells
-    ? [Math.round(size), TEXT_MIN].map((letters) => measureTag(brush, words[word], letters))
-    : [numbered];
+  // The frame is around the new entries, so a wide one says that it means the old ones.
+  const long = measureTag(brush, words.old_entries_replaced, TEXT_MIN);
+  const hasLong = word === "replaced" && isSeveral;
+  const isWide = hasLong && 2 * long.halfWidth <= w + OVERHANG;
+  const short = [Math.round(size), TEXT_MIN].map((it) => measureTag(brush, words[word], it));
+  const forms = cells ? [...(isWide ? [long] : []), ...short] : [numbered];
   const centred = (tag: Tag, middle: number) => ({
     ...tag,
     x: clamp(tag.halfWidth, x + w / 2, layout.width - tag.halfWidth),
@@ -96,7 +102,10 @@ function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefin
   const after = forms.find(({ halfWidth }) => 2 * halfWidth <= room);
   return after
     ? { ...after, x: left + after.halfWidth, y: y + h / 2 }
-    : overWholeColumns(centred(numbered, logs.area.y + HEADER / 2 - 1), row);
+    : overWholeColumns(
+        centred(hasLong && cells ? long : numbered, logs.area.y + HEADER / 2 - 1),
+        row,
+      );
 }
 
 /** Widens a tag among the indices, so that it leaves no scraps of them. */

@@ -7,7 +7,7 @@ import { groupsOf } from "../world/partitions.js";
 import { placeOf } from "../world/selection.js";
 
 /** The narrator's mark: its distance from a disc and from a cell, and its width. It is broader than a selection. */
-const MARK = { disc: 8.5, cell: 2, width: 4 };
+const MARK = { disc: 8.5, cell: 1, width: 4 };
 
 /** The rounded rectangle around an item on the stage. */
 export interface Outline extends Rect {

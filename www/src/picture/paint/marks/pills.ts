@@ -119,7 +119,7 @@ function contentsAt({ r }: Disc, replica: Replica, { scene, look, layout }: Pict
   const hidesLease = axis || scene.readTimes?.length;
   // A caption may be about the count, for which a low row has no room. A change of voters has its own counters.
   const lacksCount = look.marks && logs?.label === "name" && !scene.majorities;
-  const copies = lacksCount ? copiesTexts(replica).slice(-2) : [];
+  const copies = lacksCount ? copiesTexts(replica, true).slice(-2) : [];
   return [
     ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
     // A lesson's text explains the hourglass, and its notes need the room.

@@ -119,7 +119,7 @@ export function drawDirections(brush: Brush, { plates, look, layout }: Drawing):
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
     // An arrow shows the direction, unless another message comes the other way on its line.
-    const hasOwnLane = layout.kind === "rows" && isClientLink(message);
+    const hasOwnLane = isClientLink(message) ? layout.kind === "rows" : plate.track.bend !== 0;
     const isOpposed = plates.some(
       ({ message: { from, to } }) => from === message.to && to === message.from,
     );
