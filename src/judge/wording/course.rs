@@ -79,22 +79,7 @@ impl fmt::Display for CourseClue {
                 node,
                 term,
                 won_term,
-            } => {
-                write!(
-                    out,
-                    "{node} seems to be one of two leaders of term {term}. "
-                )?;
-                match won_term {
-                    Some(won) => write!(
-                        out,
-                        "It led term {won}, and has not asked for votes since. Does a leader step \
-                         down when it sees a higher term?"
-                    ),
-                    None => {
-                        out.write_str("Can it act as the leader without a majority of its own?")
-                    }
-                }
-            }
+            } => second_leader(out, node, *term, *won_term),
             Self::OtherLeader { node, term } => {
                 write!(out, "{node} seems to be the other leader of term {term}.")
             }
@@ -107,6 +92,27 @@ impl fmt::Display for CourseClue {
                 "{node} had sent the first answer with that `MID` at {at}."
             ),
         }
+    }
+}
+
+/// Describes the suspect of two leaders of one term. `won_term` is the earlier term that it had won, if any.
+fn second_leader(
+    out: &mut fmt::Formatter<'_>,
+    node: &str,
+    term: u64,
+    won_term: Option<u64>,
+) -> fmt::Result {
+    write!(
+        out,
+        "{node} seems to be one of two leaders of term {term}. "
+    )?;
+    match won_term {
+        Some(won) => write!(
+            out,
+            "It led term {won}, and has not asked for votes since. Does a leader step down when it \
+             sees a higher term?"
+        ),
+        None => out.write_str("Can it act as the leader without a majority of its own?"),
     }
 }
 
