@@ -118,7 +118,7 @@ test.describe("by touch", () => {
     const stage = await boxOf(cluster.locator("raft-stage"));
     await call(cluster, (element) => element.say("A passing message."));
     expect(overlap(await boxOf(cluster.locator("p.status")), stage)).toBe(false);
-    expect((await textsOf(cluster, "front")).join()).toContain("R3,empty,term 1");
+    expect((await textsOf(cluster, "front")).join()).toContain("R3,store empty,term 1");
     await speedUp(cluster);
     await call(cluster, (element) => element.play());
     const banner = cluster.locator(".banner");
