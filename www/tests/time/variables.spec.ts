@@ -134,3 +134,17 @@ test("the keyboard steps from the variables and from the buttons, and Enter else
   await page.getByRole("button", { name: "Elsewhere" }).press("Enter");
   await expect(menu).toHaveCount(0);
 });
+
+test("Escape closes the variables while a step button has the focus", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openFigure(page, 750);
+  await clickOnStage(cluster, 1);
+  await choose(cluster, "Variables");
+  const step = button(cluster, "Step forward");
+  await step.press("Enter");
+  await page.keyboard.press("Escape");
+  await view(cluster);
+  expect(await cluster.locator("raft-action-menu").count()).toBe(0);
+  await expect(step).toBeFocused();
+});

@@ -113,6 +113,7 @@ export class RaftStage extends Part {
     this.#forced.addEventListener("change", this.#recolour);
     document.addEventListener("pointerdown", this.#lookElsewhere, true);
     document.addEventListener("click", this.#menu.clicked, true);
+    document.addEventListener("keydown", this.#menu.keyPressed);
   }
 
   override disconnectedCallback(): void {
@@ -121,6 +122,7 @@ export class RaftStage extends Part {
     this.#forced.removeEventListener("change", this.#recolour);
     document.removeEventListener("pointerdown", this.#lookElsewhere, true);
     document.removeEventListener("click", this.#menu.clicked, true);
+    document.removeEventListener("keydown", this.#menu.keyPressed);
     this.#input.endPress();
   }
 

@@ -62,6 +62,13 @@ export class StageMenu {
     }
   };
 
+  /** Closes the variables on an Escape that no open menu has taken, because the focus may have left them. */
+  readonly keyPressed = (event: KeyboardEvent) => {
+    if (event.key === "Escape" && this.#element?.showsVariables) {
+      this.#host.controller.closeMenu();
+    }
+  };
+
   get #element() {
     return this.#host.renderRoot.querySelector("raft-action-menu");
   }
