@@ -314,7 +314,8 @@ function sentencesOf(
 function shortcomingOf(candidate: ReplicaView, voter: ReplicaView): string {
   const [own = 0, other = 0] = [candidate, voter].map(({ log }) => log.terms.at(-1));
   if (own < other && candidate.log.last_index > 0) {
-    return words.last_term_is_older;
+    // The view has no last term for a log that a snapshot has replaced entirely.
+    return own > 0 ? words.last_term_is_older : words.log_is_behind;
   }
   // Either log may have changed since the refusal.
   const isShorter = own <= other && candidate.log.last_index < voter.log.last_index;
