@@ -173,7 +173,7 @@ test("on paper a light picture replaces the controls, unless the author has give
     page,
     `<raft-cluster paused scenario="{}" parts="ring logs form narration" style="height: 200px"><p>A caption.</p></raft-cluster>
     <raft-cluster paused id="own"><p><svg><text y="20">My picture.</text></svg></p></raft-cluster>`,
-    "<style>body { background: black }</style>",
+    "<style>body { background: black } raft-cluster { --raft-ground: #222; --raft-ink: #eee }</style>",
   );
   await expect(page.getByText("A caption.")).toBeHidden();
   await page.emulateMedia({ media: "print" });
@@ -186,6 +186,7 @@ test("on paper a light picture replaces the controls, unless the author has give
   // A dark deck prints its background, so the dark text needs its own.
   await expect(cluster).toHaveCSS("background-color", "rgb(255, 255, 255)");
   await expect(cluster).toHaveCSS("print-color-adjust", "exact");
+  await expect(page.getByText("A caption.")).toHaveCSS("color", "rgb(22, 27, 34)");
   await expect(cluster.locator("raft-event-list")).toBeVisible();
   await expect(
     cluster.locator(

@@ -18,6 +18,13 @@ export const printLayout = css`
     :host(:not([theme="dark"])) {
       color-scheme: light;
     }
+    /* The colours that a dark page has chosen don't suit the light picture. */
+    :host(:state(dark):not([theme="light"], [theme="dark"])) {
+      --raft-ground: initial !important;
+      --raft-surface: initial !important;
+      --raft-ink: initial !important;
+      --raft-muted: initial !important;
+    }
     .instead {
       display: block;
     }
