@@ -102,3 +102,24 @@ test("a scenario in a host's guide, as on a slide, has no link to the lessons", 
   await call(cluster, (it) => it.setAttribute("link", "#learn.partition.1"));
   await expect(cluster.getByTitle("All lessons")).toBeVisible();
 });
+
+test("on a phone, a caption of three lines keeps clear of its counter and of the buttons", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 700 });
+  const say =
+    "Two replicas may believe that they lead, but only one that reaches a majority can commit anything.";
+  const story = Array.from({ length: 12 }, (_, at) => ({ say, at_us: 100_000 * (at + 1) }));
+  const scenario = JSON.stringify({ seed: 1, story });
+  const cluster = await host(page, tag(`scenario='${scenario}' level="steps" paused`));
+  await goTo(cluster, 1_050_000);
+  await cluster.getByRole("button", { name: "Step forward" }).click();
+  await expect(cluster.locator("raft-now[waits] .counter")).toHaveText(/^1\d of 12$/);
+  const edges = (selector: string) =>
+    cluster.locator(selector).evaluate((it): DOMRect => it.getBoundingClientRect().toJSON());
+  const [caption, counter] = [await edges(".narration"), await edges("raft-now .counter")];
+  const [strip, row] = [await edges("raft-now"), await edges(".line:has(raft-now)")];
+  expect(counter.left - caption.right).toBeGreaterThan(4);
+  expect(strip.height).toBeGreaterThan(row.height);
+  expect(strip.bottom).toBeLessThanOrEqual(row.bottom);
+});

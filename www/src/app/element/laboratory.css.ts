@@ -221,6 +221,15 @@ export const laboratoryLayout = css`
     .line {
       font-size: 0.75rem;
     }
+    /* A sentence that can't be divided may need a third line, for which it grows away from the buttons. */
+    .steps:not(.full, .site) raft-now {
+      line-height: 1.1;
+    }
+    .steps:not(.full, .site) raft-now[waits] {
+      --_sentence-padding: 0.125rem;
+      align-self: end;
+      background: color-mix(in srgb, var(--_accent) 12%, var(--_ground));
+    }
     .line .banner {
       gap: 0.125rem;
       padding-inline: 0.375rem 0;

@@ -66,6 +66,7 @@ export class RaftNarratorLine extends Part {
         display: flex;
         align-items: center;
         min-height: var(--_line-row);
+        padding-block: var(--_sentence-padding, 0);
       }
       /* The button lies over the text, because its label would hide its content from screen readers. */
       .narration button,
@@ -106,6 +107,15 @@ export class RaftNarratorLine extends Part {
       }
       .narration:has(+ .counter) {
         margin-inline-end: 3.5em;
+      }
+      /* Beside smaller letters, that room is too narrow for “12 of 12”. */
+      @container not ${LARGE_LINE} {
+        .counter span {
+          display: none;
+        }
+        .counter::after {
+          content: attr(data-short);
+        }
       }
       strong {
         color: var(--_danger);
@@ -211,7 +221,9 @@ export class RaftNarratorLine extends Part {
       return nothing;
     }
     const count = state.run?.scenario.story.length ?? 0;
-    return html`<small class="counter">${say(narratorWords.counter, { number, count })}</small>`;
+    const long = say(narratorWords.counter, { number, count });
+    const short = say(narratorWords.counter_short, { number, count });
+    return html`<small class="counter" data-short=${short}><span>${long}</span></small>`;
   }
 
   #narration() {
