@@ -112,15 +112,14 @@ test("every layout names an overwritten entry, and the tag covers no term or com
     if (!tag) {
       return ["the tag is missing"];
     }
-    const { x, y } = middleOf(tag.box);
-    const isAligned =
-      !cell || (x > cell.x && x < cell.x + cell.w) || (y > cell.y && y < cell.y + cell.h);
+    const { x } = middleOf(tag.box);
+    const isClear = tag.mark.text !== words.replaced || (cell && x > cell.x && x < cell.x + cell.w);
     const inCells = texts.filter(
       (text) => text !== tag && grid?.rows.some(({ strip }) => isIn(middleOf(text.box), strip)),
     );
     const ground = inks.slice(inks.indexOf(tag) - 1, inks.indexOf(tag));
     return [
-      ...(isAligned ? [] : ["the tag is neither in its entry's row nor in its column"]),
+      ...(isClear ? [] : ["the tag neither names its entry nor is in its column"]),
       ...illegible({ sketch, inks: [...inCells, ...ground] }, /./),
     ];
   });

@@ -163,3 +163,22 @@ test("at each stop of the gallery, every label is legible, and no arrow passes b
     return [...covered, ...behindCards(drawn), ...unexplained(drawn)];
   });
 });
+
+test("on a phone, the tag of overwritten entries names them, and leaves the headings visible", ({
+  lab,
+}) => {
+  const wanted = {
+    "overwritten-entry": say(words.entry_replaced, { index: 2 }),
+    partition: say(words.entry_replaced, { index: 2 }),
+    "log-repair": say(words.entries_replaced, { first: 2, last: 3 }),
+  };
+  for (const [name, tag] of Object.entries(wanted)) {
+    const stops = stopsOf(lab, name).filter(({ scene }) => scene.overwrites?.length);
+    expect(stops.length).toBeGreaterThan(0);
+    for (const drawn of stops.map((stop) => drawStop(stop, PHONE))) {
+      const texts = drawn.texts.map(({ mark }) => mark.text);
+      expect(texts).toEqual(expect.arrayContaining([tag, words.committed, words.not_known]));
+      expect(illegible(drawn)).toEqual([]);
+    }
+  }
+});

@@ -13,7 +13,7 @@ import type { LogGrid } from "./grid.js";
 const LARGE_FROM = 440;
 const STEPS = [1, 2, 5, 10];
 const SWATCH = 13;
-const LEGEND_GAP = 16;
+const LEGEND_GAP = 13;
 
 /** Returns the size of the letters around a table. */
 export function captionSize({ w }: Rect): number {
@@ -126,13 +126,14 @@ export function drawLogLegend(
     brush.font("left", 400, captionSize(box));
     swatch().fill(plain.fill);
     write(words.committed);
-    swatch().fill(plain.tint).stroke(plain.edge, 1.25, [3, 2]);
-    write(
-      brush.firstFitting(
-        [words.not_committed, words.not_known_committed],
-        end - x - SWATCH - 6 - hint,
-      ) ?? words.not_yet,
-    );
+    const room = end - x - SWATCH - 6;
+    const text =
+      brush.firstFitting([words.not_committed, words.not_known_committed], room - hint) ??
+      brush.firstFitting([words.not_known], room);
+    if (text) {
+      swatch().fill(plain.tint).stroke(plain.edge, 1.25, [3, 2]);
+      write(text);
+    }
   }
   if (explainsTerms && x + hint - LEGEND_GAP <= end) {
     brush.font("right", 400, captionSize(box)).text(words.digit_is_term_short, end, y, muted);

@@ -5,7 +5,7 @@ import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import type { Overwrite } from "../../scene/scene.js";
-import type { Drawing } from "../drawing.js";
+import type { Drawing, Picture } from "../drawing.js";
 import { boxAround, clamp, gapBetween, HEADER, orderOf, type Rect } from "../layout.js";
 import { drawTag, measureTag, type Tag } from "../marks/tags.js";
 import { boxOf, type GridRow } from "./grid.js";
@@ -20,45 +20,68 @@ const GAP = 5;
 /** A long tag may be this much wider than its frame. */
 const OVERHANG = 24;
 
+interface PlacedTag extends Tag {
+  readonly isInFooter?: boolean;
+}
+
+interface Framed extends Overwrite {
+  readonly word: "replaced" | "deleted";
+  readonly cells: Rect | undefined;
+}
+
+type PictureWithGrid = Picture & Pick<Drawing, "grid">;
+
 export function drawOverwrites(brush: Brush, drawing: Drawing): void {
-  const { scene, grid } = drawing;
-  const { harm, overwrites = [] } = scene;
   const { danger } = brush.theme;
-  // A harm frames the cell and names the loss itself.
-  const evidence = harm ? evidenceOf(harm) : [];
-  const tags: Tag[] = [];
-  for (const { replica, first, last } of overwrites) {
-    if (evidence.some((fact) => fact.replica === replica && fact.index === first)) {
-      continue;
-    }
-    const end = scene.replicas[replica - 1]?.log?.last ?? 0;
-    const cells = grid?.cells(replica, first, clamp(first, end, last));
-    if (cells) {
-      const { x, y, w, h } = cells;
-      brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
-    }
-    const word = end >= first ? "replaced" : "deleted";
-    const tag = placeTag(brush, drawing, { replica, first, word, cells, isSeveral: last > first });
-    // Several rows may share the place among the indices.
-    if (tag && tags.every((other) => gapBetween(tag, other) >= 0)) {
-      tags.push(tag);
-    }
+  for (const { x, y, w, h } of framedIn(drawing).flatMap(({ cells }) => cells ?? [])) {
+    brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
   }
-  for (const tag of tags) {
+  for (const tag of placeTags(brush, drawing)) {
     drawTag(brush, tag, danger);
   }
 }
 
-interface Framed extends Pick<Overwrite, "replica" | "first"> {
-  readonly word: "replaced" | "deleted";
-  readonly cells: Rect | undefined;
-  readonly isSeveral: boolean;
+/** Returns the width that a tag takes from the end of the legend below the logs. */
+export function roomInFooter(brush: Brush, picture: PictureWithGrid): number {
+  const tag = placeTags(brush, picture).find(({ isInFooter }) => isInFooter);
+  return tag ? 2 * tag.halfWidth + GAP : 0;
 }
 
-/** Finds a place that covers no entry: between the rows, or after the row's last cell, or else among the indices. */
-function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefined {
-  const { scene, layout, grid } = drawing;
-  const { replica, first, word, cells, isSeveral } = framed;
+function framedIn({ scene, grid }: PictureWithGrid): Framed[] {
+  const { harm, overwrites = [] } = scene;
+  // A harm frames the cell and names the loss itself.
+  const evidence = harm ? evidenceOf(harm) : [];
+  return overwrites
+    .filter(
+      (it) => !evidence.some((fact) => fact.replica === it.replica && fact.index === it.first),
+    )
+    .map((overwrite) => {
+      const { replica, first, last } = overwrite;
+      const end = scene.replicas[replica - 1]?.log?.last ?? 0;
+      const cells = grid?.cells(replica, first, clamp(first, end, last));
+      return { ...overwrite, cells, word: end >= first ? "replaced" : "deleted" };
+    });
+}
+
+function placeTags(brush: Brush, picture: PictureWithGrid): PlacedTag[] {
+  const tags: PlacedTag[] = [];
+  for (const framed of framedIn(picture)) {
+    const tag = placeTag(brush, picture, framed);
+    // Several rows may share the place in the footer, or among the indices.
+    if (tag && tags.every((other) => gapBetween(tag, other) >= 0)) {
+      tags.push(tag);
+    }
+  }
+  return tags;
+}
+
+/**
+ * Finds a place that covers no entry: between the rows, or after the row's last cell, or in the
+ * footer, or else among the indices. A tag that does not touch its frame names its entries.
+ */
+function placeTag(brush: Brush, picture: PictureWithGrid, framed: Framed): PlacedTag | undefined {
+  const { scene, layout, grid } = picture;
+  const { replica, first, last, word, cells } = framed;
   const { logs } = layout;
   const row = grid?.rowOf(replica);
   // An entry without a cell is named at its log, or else at its replica.
@@ -69,11 +92,14 @@ function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefin
   }
   const { x, y, w, h } = anchor;
   const size = clamp(TEXT_MIN, Math.min(SIZE.ofHeight * h, SIZE.ofWidth * w), SIZE.most);
-  const numbered = measureTag(brush, say(words[`entry_${word}`], { index: first }), TEXT_MIN);
+  const isSeveral = last > first;
+  const text = isSeveral
+    ? say(words[`entries_${word}`], { first, last })
+    : say(words[`entry_${word}`], { index: first });
+  const numbered = measureTag(brush, text, TEXT_MIN);
   // The frame is around the new entries, so a wide one says that it means the old ones.
   const long = measureTag(brush, words.old_entries_replaced, TEXT_MIN);
-  const hasLong = word === "replaced" && isSeveral;
-  const isWide = hasLong && 2 * long.halfWidth <= w + OVERHANG;
+  const isWide = word === "replaced" && isSeveral && 2 * long.halfWidth <= w + OVERHANG;
   const short = [Math.round(size), TEXT_MIN].map((it) => measureTag(brush, words[word], it));
   const forms = cells ? [...(isWide ? [long] : []), ...short] : [numbered];
   const centred = (tag: Tag, middle: number) => ({
@@ -98,14 +124,17 @@ function placeTag(brush: Brush, drawing: Drawing, framed: Framed): Tag | undefin
   }
   const filled = boxOf(row, 1, Math.max(first, scene.replicas[row.head - 1]?.log?.last ?? 0));
   const left = (filled ? filled.x + filled.w : row.strip.x) + GAP;
-  const room = row.strip.x + row.strip.w - roomForTags(brush, logs, drawing) - left;
-  const after = forms.find(({ halfWidth }) => 2 * halfWidth <= room);
-  return after
-    ? { ...after, x: left + after.halfWidth, y: y + h / 2 }
-    : overWholeColumns(
-        centred(hasLong && cells ? long : numbered, logs.area.y + HEADER / 2 - 1),
-        row,
-      );
+  const room = row.strip.x + row.strip.w - roomForTags(brush, logs, picture) - left;
+  if (2 * numbered.halfWidth <= room) {
+    return { ...numbered, x: left + numbered.halfWidth, y: y + h / 2 };
+  }
+  // The map and the stamp of a harm need the whole footer.
+  const footer = grid?.map || scene.harm ? undefined : logs.footer;
+  if (footer && 2 * numbered.halfWidth <= footer.w) {
+    const middle = { x: footer.x + footer.w - numbered.halfWidth, y: footer.y + footer.h / 2 };
+    return { ...numbered, ...middle, isInFooter: true };
+  }
+  return overWholeColumns(centred(numbered, logs.area.y + HEADER / 2 - 1), row);
 }
 
 /** Widens a tag among the indices, so that it leaves no scraps of them. */

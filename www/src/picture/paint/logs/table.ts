@@ -17,6 +17,7 @@ import { planColumns } from "./columns.js";
 import { LogGrid } from "./grid.js";
 import { drawIndices, drawLogLegend, drawSkipLegend, drawTitle } from "./headings.js";
 import { drawLogMap, placeMap } from "./map.js";
+import { roomInFooter } from "./overwrites.js";
 import { drawOwnRow, ownRow } from "./own-row.js";
 import { skippedAtEnd } from "./row-label.js";
 import { drawEndTag, drawRowOutline, roomForTags, rowMark } from "./row-shortfall.js";
@@ -92,6 +93,8 @@ export class LogTable {
       }
     }
     const { map, panes, last } = grid;
+    const tagWidth = roomInFooter(brush, { ...picture, grid });
+    const besideTag = (box: Rect) => ({ ...box, w: box.w - tagWidth });
     if (footer && isStamped(plan, picture)) {
       show("footer", footer, "", () => {});
     } else if (footer && map) {
@@ -103,10 +106,10 @@ export class LogTable {
       plan.label !== "above" &&
       scene.replicas.some(({ log }) => skippedAtEnd(log) > 0)
     ) {
-      show("footer", footer, "skipped", () => drawSkipLegend(brush, footer));
+      show("footer", footer, ["skipped", tagWidth], () => drawSkipLegend(brush, besideTag(footer)));
     } else if (footer) {
-      show("footer", footer, [explainsCommits, explainsTerms], () =>
-        drawLogLegend(brush, footer, explainsCommits, explainsTerms && !title),
+      show("footer", footer, [explainsCommits, explainsTerms, tagWidth], () =>
+        drawLogLegend(brush, besideTag(footer), explainsCommits, explainsTerms && !title),
       );
     }
     return grid;
