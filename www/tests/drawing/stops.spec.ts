@@ -182,3 +182,18 @@ test("on a phone, the tag of overwritten entries names them, and leaves the head
     }
   }
 });
+
+test("the legend explains the caption's marks, and keeps its place from stop to stop", ({
+  lab,
+}) => {
+  for (const name of ["election", "overwritten-entry", "log-repair"]) {
+    const stops = stopsOf(lab, name);
+    for (const size of [COLUMN, PHONE]) {
+      const pictures = stops.map((stop) => drawStop(stop, size)).filter(({ legend }) => legend);
+      expectNoFaults(pictures, ({ texts }) =>
+        texts.some(({ mark }) => mark.text === words.in_the_caption) ? [] : ["the line is missing"],
+      );
+      expect(new Set(pictures.map(({ legend }) => JSON.stringify(legend))).size).toBe(1);
+    }
+  }
+});

@@ -34,7 +34,7 @@ const pins = () =>
 
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
-  static override readonly draws = ["shown", "inspected", "colours", "offScreen"] as const;
+  static override readonly draws = ["shown", "inspected", "line", "colours", "offScreen"] as const;
   static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
   /** True if all symbols are explained, and not only those on the stage. */
   declare private whole: boolean;
@@ -86,12 +86,12 @@ export class RaftLegend extends Part {
 
   /** Returns the symbols to explain, in the order of the legend. */
   #kinds(): readonly LegendKind[] {
-    const { inspected, playing } = this.controller.state;
+    const { inspected, line, playing } = this.controller.state;
     const { frame } = this.controller.state.shown;
     if (this.whole || !frame) {
       return LEGEND_KINDS;
     }
-    const now = kindsOnStage(frame, watchedIn(inspected));
+    const now = kindsOnStage(frame, watchedIn(inspected), line);
     this.#seen = playing ? new Set([...this.#seen, ...now]) : now;
     return LEGEND_KINDS.filter((kind) => this.#seen.has(kind));
   }

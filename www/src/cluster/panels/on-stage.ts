@@ -2,6 +2,7 @@
 import type { ReplicaView } from "../../../pkg/raftarium.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { isJoint } from "../../base/wasm/membership.js";
+import type { Line } from "../../model/core/narrator/line.js";
 import type { Frame } from "../../model/core/session.js";
 import { flashKind } from "../../model/core/time/flash-kinds.js";
 import type { LegendKind, OtherKind } from "../../picture/paint/marks/legend-shapes.js";
@@ -14,9 +15,13 @@ const MESSAGES_MAX = 200;
 
 /**
  * Returns the symbols on the stage. `watched` is the inspected replica, which has extra marks below
- * its log.
+ * its log. `line` is the narrator's, whose names are marked.
  */
-export function kindsOnStage(frame: Frame, watched: number | undefined): Set<LegendKind> {
+export function kindsOnStage(
+  frame: Frame,
+  watched: number | undefined,
+  line: Line | undefined,
+): Set<LegendKind> {
   const { view, recent } = frame;
   const messages = readMessages(frame.messages, MESSAGES_MAX);
   const running = view.replicas.filter(({ status }) => status === "running");
@@ -44,6 +49,7 @@ export function kindsOnStage(frame: Frame, watched: number | undefined): Set<Leg
     receiving: some((it) => it.receiving),
     disk_corrupt: view.replicas.some(({ corrupt }) => corrupt),
     election_timer: some(({ role }) => role !== "leader"),
+    named: Boolean(line?.caption || line?.names?.length),
     entry_committed: some((it) => it.commit_index > 0),
     entry_uncommitted: some((it) => it.log.last_index > it.commit_index),
     entry_not_durable: some((it) => it.log.last_index > it.durable_index),

@@ -55,6 +55,7 @@ const markedPicture: DescribeFrame = (playback, run, frame, setting) => {
       ...look,
       spotlight: losses.length > 0 ? new MessageSpotlight(losses) : undefined,
       marks: marks.about.length > 0 || line?.caption ? marks : undefined,
+      hasCaption: line?.captionNumber !== undefined,
     },
   };
 };
@@ -108,6 +109,7 @@ export function narratorPicture(
         ...look,
         spotlight: new MessageSpotlight([...followedMessages, ...shown.messages.filter(isLoss)]),
         marks: marksOn(scene, state.line),
+        hasCaption: state.line?.captionNumber !== undefined,
       },
     };
   };

@@ -38,6 +38,8 @@ export interface Look {
   readonly spotlight?: Spotlight | undefined;
   /** The replicas and entries that the narrator names. Unlike a spotlight, this leaves the messages alone. */
   readonly marks?: Spotlight | undefined;
+  /** True while a caption is shown, so that the ring's legend explains the marks even if there is none. */
+  readonly hasCaption?: boolean | undefined;
   /** The names under the pointer in a lesson's text. */
   readonly named?: readonly Name[] | undefined;
   /** True before a lesson has explained terms. */

@@ -30,6 +30,7 @@ import { measured, QUIET_DOT } from "../world/labels.js";
 import { drawClog, drawCutBothWays, drawCutOneWay } from "../world/links.js";
 import { drawDot, drawPlate } from "../world/messages.js";
 import { drawCorruptBadge, drawCrossBadge, drawPauseBadge, drawStalledBadge } from "./badges.js";
+import { drawMarkSample } from "./outlines.js";
 import { contentsOf, drawPill, measurePill } from "./pills.js";
 
 export type OtherKind = keyof typeof DRAWS;
@@ -108,6 +109,7 @@ const DRAWS = {
   receiving: pill({ receiving: 0.37 }),
   disk_corrupt: (brush, x, y) => drawCorruptBadge(brush, x, y, 9),
   election_timer: drawTimerSample,
+  named: drawMarkSample,
   entry_committed: entry("x=1"),
   entry_uncommitted: entry("x=1", { state: "uncommitted" }),
   entry_not_durable: entry("x=1", { state: "unwritten" }),

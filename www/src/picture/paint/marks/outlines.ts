@@ -69,6 +69,11 @@ export function drawMarks(brush: Brush, drawing: Drawing): void {
   }
 }
 
+/** Draws a small mark for a legend. */
+export function drawMarkSample(brush: Brush, x: number, y: number): void {
+  brush.circle(x, y, 6).stroke(brush.theme.accent.edge, MARK.width - 1);
+}
+
 /** Returns the boxes of the named entries. Neighbouring entries share one. */
 function namedCells({ scene, grid }: Drawing, names: Spotlight): Rect[] {
   return scene.replicas.flatMap(({ id }) =>

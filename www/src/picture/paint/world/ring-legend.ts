@@ -6,10 +6,11 @@ import type { Picture } from "../drawing.js";
 import { boxAround, type Disc, discIn, gapBetween } from "../layout.js";
 import type { LogGrid } from "../logs/grid.js";
 import { hasBareTerms } from "../logs/table.js";
+import { drawMarkSample } from "../marks/outlines.js";
 import { drawTimerSample } from "./discs.js";
 import { QUIET_DOT } from "./labels.js";
 
-const LEGEND = { x: 12, y: 10, line: 19, indent: 21, size: 12, clearance: 5 };
+const LEGEND = { x: 10, y: 10, line: 19, indent: 20, size: 12, clearance: 5 };
 /** The room for the word “Logs” in their title. */
 const TITLE_WIDTH = 48;
 
@@ -20,7 +21,7 @@ export function placeRingLegend(
   grid: LogGrid | undefined,
   taken: readonly Disc[],
 ): Disc | undefined {
-  const { scene, layout } = picture;
+  const { scene, look, layout } = picture;
   if (
     !layout.style.hasRingLegend ||
     layout.kind ||
@@ -29,7 +30,13 @@ export function placeRingLegend(
   ) {
     return undefined;
   }
-  return [inCorner(brush, picture), grid && inTitle(brush, picture, grid)].find(
+  const lines = [words.election_timer, words.heartbeat];
+  const places = [
+    look.hasCaption ? inCorner(brush, picture, [...lines, words.in_the_caption]) : undefined,
+    inCorner(brush, picture, lines),
+    grid && inTitle(brush, picture, grid),
+  ];
+  return places.find(
     (place) => place && taken.every((other) => gapBetween(place, other) >= LEGEND.clearance),
   );
 }
@@ -49,17 +56,22 @@ export function drawRingLegend(brush: Brush, place: Disc | undefined): void {
   brush.circle(second.x + LEGEND.indent / 3, second.y, QUIET_DOT).fill(muted);
   brush.font("left", 400, LEGEND.size).text(words.election_timer, x + LEGEND.indent, y, muted);
   brush.text(words.heartbeat, second.x + LEGEND.indent, second.y, muted);
+  if (h > 2 * LEGEND.line) {
+    drawMarkSample(brush, x + LEGEND.indent / 3, second.y + LEGEND.line);
+    brush.text(words.in_the_caption, x + LEGEND.indent, second.y + LEGEND.line, muted);
+  }
 }
 
-function inCorner(brush: Brush, { scene, layout }: Picture): Disc | undefined {
-  const w = Math.max(widthOf(brush, words.election_timer), widthOf(brush, words.heartbeat));
+function inCorner(brush: Brush, { scene, layout }: Picture, lines: string[]): Disc | undefined {
+  const w = Math.max(...lines.map((text) => widthOf(brush, text)));
+  const h = lines.length * LEGEND.line;
   // The outline of a partition's side may run along the ring's upper left edge.
   const [top, left] = [layout.replicas[0], layout.replicas.at(-1)];
-  const corner = [LEGEND.x + w, LEGEND.y + 2 * LEGEND.line] as const;
+  const corner = [LEGEND.x + w, LEGEND.y + h] as const;
   if (scene.cuts.length > 0 && top && left && gapToLine(top, left, ...corner) < top.r) {
     return undefined;
   }
-  return discIn({ x: LEGEND.x, y: LEGEND.y, w, h: 2 * LEGEND.line - LEGEND.clearance });
+  return discIn({ x: LEGEND.x, y: LEGEND.y, w, h: h - LEGEND.clearance });
 }
 
 /** The title's line is free unless it explains the logs. */
