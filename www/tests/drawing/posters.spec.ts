@@ -27,7 +27,7 @@ const SHOWN: Record<string, readonly [caption: string, ...picture: string[]]> = 
   "refused-vote": ["refuses", "older", "x = 3"],
   "unfinished-put": ["takes effect", "Crashed", "Saving x = 1"],
   "overwritten-entry": ["although a majority", "replaced", "x = 1"],
-  "protected-entry": ["is safe", "Candidate", "1 vote, needs 2"],
+  "protected-entry": ["refuses", "older", "1 vote, needs 2"],
   persistence: ["only in memory", "Crashed", "log is kept", "y = 2"],
   retry: ["twice", "skipped"],
   "safe-read": ["does not answer", "cut off", "Reading x", "x = 2 saved"],

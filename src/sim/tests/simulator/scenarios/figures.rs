@@ -143,7 +143,7 @@ fn a_safe_read_waits_instead_of_returning_the_old_value() {
 
 #[test]
 fn a_snapshot_replaces_the_entries_on_both_replicas() {
-    for (caption, id) in [(1, R2), (5, R3)] {
+    for (caption, id) in [(2, R2), (6, R3)] {
         let show = at_caption("snapshot", caption);
         assert_eq!(view_of(&show, id).log.first_index, LogIndex(5));
         assert_eq!(pairs(&show, id), ["x=3", "y=2"]);
