@@ -48,6 +48,7 @@ const SITE: &[&str] = &[
     "../#teachers.exam",
     "../#teachers.ready",
     "../?scenario=first-election",
+    "../?scenario=log-repair",
     "../THIRD-PARTY-LICENCES.txt",
     "../examples/store/",
     "../raftarium-light.zip",
