@@ -71,6 +71,7 @@ const PLACES: &[(&str, &[Input])] = {
         ("www/src/features/own/stages/", &[CommandLine, Page]),
         ("www/src/features/grading/ready/", &[NativeTests, Page]),
         ("examples/replica.mjs", &[Examples, Page]),
+        ("examples/replica.py", &[Examples, EmbedTests]),
         ("examples/store/", &[Examples, Page]),
         (
             "tests/promises/rust/pins_in_wasm.rs",
