@@ -169,8 +169,11 @@ test(
   "each step of a random run shows its own action or election, and no later one",
   { tag: "@wide" },
   withLearner((learner) => {
-    // With the last seed, a winner stops leading before the next caption.
-    for (const seed of [...seeds(EVERY_CASE ? 300 : 20, 1), 73]) {
+    const pinned = [
+      73, // A winner stops leading before the next caption.
+      618_354_608, // A winner is crashed at the moment of its victory.
+    ];
+    for (const seed of [...seeds(EVERY_CASE ? 300 : 20, 1), ...pinned]) {
       checkRandomRun(learner, seed);
     }
   }),

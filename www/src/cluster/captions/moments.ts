@@ -151,7 +151,7 @@ function marksUntil(world: Simulation, untilUs: number) {
   return world.marks(world.branches().shown, 0, untilUs + 1, NOTICES_MAX);
 }
 
-/** Returns a caption for each election that has been won. This rewinds the world. */
+/** Returns a caption for each election whose winner can be shown. This rewinds the world. */
 function electionsAmong(marks: readonly Notice[], world: Simulation) {
   return marks.flatMap(({ at_us, event, what }) => {
     if (!("leader_elected" in what)) {
@@ -164,6 +164,12 @@ function electionsAmong(marks: readonly Notice[], world: Simulation) {
       .findLast(
         ({ what }) => "election_started" in what && what.election_started.replica === replica,
       );
+    // A step shows the end of its moment, by which an action may have removed the winner.
+    goOn(world, at_us);
+    const winner = world.view().replicas[replica - 1];
+    if (winner?.status === "crashed" || winner?.role !== "leader") {
+      return [];
+    }
     const text = say(words.new_leader, { replica: replicaName(replica), term });
     return { key: JSON.stringify(what), at_us, from_us: campaign?.at_us ?? at_us, text, term };
   });
