@@ -56,7 +56,10 @@ import { VERSION } from "./version.js";
 /** @internal */
 export const CLUSTER_VIEW = new Lazy(() => import("./cluster-view.js"));
 
-/** @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`. */
+/**
+ * @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`.
+ * @attr {string} data-poster - Sets `poster`. Prefer it in a tag, because pandoc takes `poster` for a file's address.
+ */
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
 export class RaftCluster extends anyDocument(LitElement) {
   static override properties = {
@@ -431,6 +434,20 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   // --- lifecycle ---
+
+  static override get observedAttributes(): string[] {
+    // biome-ignore lint/complexity/noThisInStatic: Lit must read the properties of this class.
+    return [...super.observedAttributes, "data-poster"];
+  }
+
+  /** pandoc takes `poster` for a file's address, so that attribute has a second spelling. */
+  override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
+    if (name === "poster" || name === "data-poster") {
+      this.poster = value ?? this.getAttribute("poster") ?? this.getAttribute("data-poster");
+    } else {
+      super.attributeChangedCallback(name, old, value);
+    }
+  }
 
   override connectedCallback(): void {
     super.connectedCallback();
