@@ -39,7 +39,7 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
     }
     if (fact !== before) {
       expectTrueFact(lab, trail);
-      if (fact?.kind === "elected" && !controller.shown.isReplay) {
+      if (fact?.kind === "elected" && !controller.shown.isCopy) {
         const states = readings.flatMap((it) =>
           "availability" in it.fact ? it.fact.availability.kind : [],
         );

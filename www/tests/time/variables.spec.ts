@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import words from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import { variableList, variablesFor } from "../../src/cluster/stage/menu/variable-list.js";
+import { menuVariables, variableList } from "../../src/cluster/stage/menu/variable-list.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
@@ -14,7 +14,7 @@ import { use } from "../menus.mjs";
 import { textIn, textsIn } from "../rendered.js";
 
 function listOf(lab: Laboratory, id: number) {
-  return variableList(variablesFor({ kind: "replica", id }, lab.controller.state));
+  return variableList(menuVariables({ kind: "replica", id }, lab.controller.state));
 }
 
 function stepToCommit(lab: Laboratory): void {
@@ -70,7 +70,7 @@ test("a step by sentences marks its changes too", ({ lab }) => {
 test("a message's variables are its arguments from Figure 2", ({ lab }) => {
   lab.open("log-repair", 545_000);
   const [append] = readMessages(lab.simulation.messages(), Infinity).filter(({ to }) => to === 2);
-  const list = variablesFor({ kind: "message", id: append?.id ?? 0 }, lab.controller.state);
+  const list = menuVariables({ kind: "message", id: append?.id ?? 0 }, lab.controller.state);
   expect(textIn(variableList(list))).toMatch(
     /^term 3 prevLogIndex 3 prevLogTerm 2 leaderCommit 3 .*entries\[\] 1 entry$/,
   );

@@ -157,8 +157,8 @@ export class StillPicture implements ReactiveController, Observer {
     const entriesMax = state.guide && run.now.at_us > 0 ? 1 : 0;
     const { replicas } = run.enter((world) => world.view());
     const isEmpty = replicas.every(({ log }) => log.last_index <= entriesMax);
-    const hasBetter = isEmpty || this.#posterUs !== undefined;
-    return hasBetter && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
+    const hasBetterMoment = isEmpty || this.#posterUs !== undefined;
+    return hasBetterMoment && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
   }
 
   #presentOf(run: RunningWorld, state: State): Node {

@@ -27,8 +27,8 @@ export function variablesOf(replica: ReplicaDetail, before = replica): Variable[
   // A crashed replica has only its persistent variables, so the others have nothing to be compared with.
   const hasCrash = [replica, before].some(({ view }) => view.status === "crashed");
   return [...(hasCrash ? current : new Map([...current, ...earlier]))].map(([key, variable]) => {
-    const value = current.get(key)?.value ?? words.no_vote;
-    const old = earlier.get(key)?.value ?? (hasCrash ? value : words.no_vote);
+    const value = current.get(key)?.value ?? words.none;
+    const old = earlier.get(key)?.value ?? (hasCrash ? value : words.none);
     return { ...variable, value, ...(old === value ? {} : { old }) };
   });
 }
@@ -42,7 +42,7 @@ function valuesOf({ view, followers }: ReplicaDetail, namesTerm: boolean): Map<s
   const { term, voted_for, status, commit_index, last_applied } = view;
   const all: Variable[] = [
     { name: "currentTerm", value: String(term) },
-    { name: "votedFor", value: voted_for === undefined ? words.no_vote : replicaName(voted_for) },
+    { name: "votedFor", value: voted_for === undefined ? words.none : replicaName(voted_for) },
     { name: "log[]", value: logText(view, namesTerm) },
   ];
   if (status !== "crashed") {

@@ -8,7 +8,7 @@ import { LAYOUTS, type State } from "../../model/core/state.js";
 import { frameAfterJump } from "../../model/core/time/recent-notices.js";
 import { copyAt } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { captionTimes } from "../../model/describe/caption-marks.js";
+import { spanOfCaption } from "../../model/describe/caption-marks.js";
 import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";
 import { posterPicture } from "../../model/describe/narrator-picture.js";
 import { overwritesIn } from "../../model/describe/overwrites.js";
@@ -42,12 +42,12 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
 
 /** Returns the picture of a copy at a poster's moment, with the marks of its caption, and that caption if it has one. */
 export function stillOfPoster(copy: RunningWorld, state: State, options: Options) {
-  const there = stateAt(state, { run: copy, frame: frameAfterJump(copy), isReplay: true });
+  const there = stateAt(state, { run: copy, frame: frameAfterJump(copy), isCopy: true });
   const line = lineOf(there, { line: "reserved" }, undefined, undefined, undefined);
   // On screen, the stage adds the word “replaced”.
   const describe: DescribeFrame = (playback, run, frame, setting) => {
     const { scene, look } = posterPicture(playback, run, frame, setting);
-    const overwrites = overwritesIn(frame, captionTimes(line, run)?.previousUs ?? Infinity);
+    const overwrites = overwritesIn(frame, spanOfCaption(line, run)?.previousUs ?? Infinity);
     return { scene: { ...scene, overwrites }, look };
   };
   return {

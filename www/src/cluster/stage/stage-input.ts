@@ -47,7 +47,7 @@ export class StageInput {
 
   turnTo(subject: Subject): void {
     const { shown, state } = this.#host.controller;
-    if (subject.kind === "message" && shown.isReplay && !state.showsPoster) {
+    if (subject.kind === "message" && shown.isCopy && !state.showsPoster) {
       // The message has long arrived, so there is nothing to do to it.
       this.#host.controller.pause();
     } else if (subject.kind === "replica" && this.#host.controller.state.splitting) {

@@ -106,7 +106,7 @@ export class StoreRows {
       controller.logs.pin(undefined);
     }
     // A status would end a replay.
-    if (!controller.shown.isReplay) {
+    if (!controller.shown.isCopy) {
       const text = originText(key, version, origin);
       const [holders = ""] = holderTexts(version, summary);
       controller.say(others.length > 0 ? labelled(holders, text) : text);

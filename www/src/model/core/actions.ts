@@ -93,7 +93,7 @@ export class Actions {
   }
 
   /** Prepares the run for an action or a request, whoever makes it. */
-  prepare(by: By = "host"): void {
+  prepare(by: By): void {
     this.noteCall(by);
     this.finishSeek();
   }

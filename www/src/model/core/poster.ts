@@ -94,7 +94,7 @@ export class Poster {
       }
     }
     if (this.#copy) {
-      display.showReplay(this.#copy, frameAfterJump(this.#copy));
+      display.showCopy(this.#copy, frameAfterJump(this.#copy));
       store.set({ showsPoster: true, shown: display.shown });
     }
   }
@@ -106,7 +106,7 @@ export class Poster {
     this.#triedUs = undefined;
     if (copy) {
       store.set({ showsPoster: false });
-      display.endReplay();
+      display.endCopy();
       live.loop?.redraw();
       copy.free("The poster is no longer shown.");
     }

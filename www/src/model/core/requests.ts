@@ -223,7 +223,7 @@ export class Requests {
 
   async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
     const { live, session, actions } = this.#uses;
-    actions.prepare();
+    actions.prepare("host");
     try {
       const run = session.world();
       // ANCHOR: request

@@ -15,14 +15,14 @@ export interface Shown {
   readonly run: RunningWorld | undefined;
   readonly frame: Frame | undefined;
   /** True if `run` is a copy, which plays an earlier stretch of the live run or stands at a poster's moment. */
-  readonly isReplay: boolean;
+  readonly isCopy: boolean;
 }
 
 type Needs = Uses<"store" | "live">;
 
 export class Display {
   readonly #uses: Needs;
-  #replay: Shown | undefined;
+  #copy: Shown | undefined;
 
   constructor(uses: Needs) {
     this.#uses = uses;
@@ -31,17 +31,17 @@ export class Display {
   /** The moment that the canvas draws. The presenter copies it to `state.shown` when the panels update. */
   get shown(): Shown {
     const { run, frame } = this.#uses.live;
-    return this.#replay ?? { run, frame, isReplay: false };
+    return this.#copy ?? { run, frame, isCopy: false };
   }
 
-  showReplay(run: RunningWorld, frame: Frame): void {
-    this.#replay = { run, frame, isReplay: true };
+  showCopy(run: RunningWorld, frame: Frame): void {
+    this.#copy = { run, frame, isCopy: true };
   }
 
   /** Returns to the live run. The panels return at once, so that the caller may free the copy. */
-  endReplay(): void {
-    if (this.#replay) {
-      this.#replay = undefined;
+  endCopy(): void {
+    if (this.#copy) {
+      this.#copy = undefined;
       this.#uses.store.set({ shown: this.shown });
     }
   }
@@ -59,7 +59,7 @@ export function stateAt(state: State, shown: Shown): State {
 }
 
 /** Returns the latest events up to the shown moment. */
-export function shownJournal({ shown: { run, isReplay }, journal }: State): readonly JournalLine[] {
-  const notices = isReplay && run?.look((world) => world.journal(JOURNAL_MAX));
+export function shownJournal({ shown: { run, isCopy }, journal }: State): readonly JournalLine[] {
+  const notices = isCopy && run?.look((world) => world.journal(JOURNAL_MAX));
   return notices ? withNotices([], notices, run?.scenario.timing.tick_us) : journal;
 }

@@ -233,7 +233,7 @@ export const OF_NEW_WORLD = {
 export function stateAtFirst(playing: boolean, speed: number): State {
   return withOldFields({
     ...OF_NEW_WORLD,
-    shown: { run: undefined, frame: undefined, isReplay: false },
+    shown: { run: undefined, frame: undefined, isCopy: false },
     run: undefined,
     frame: undefined,
     journal: [],

@@ -10,7 +10,7 @@ import type { Controller } from "../core/controller.js";
 import type { Frame } from "../core/session.js";
 import { lifeUs, STORY_US } from "../core/time/flash-kinds.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { captionTimes } from "./caption-marks.js";
+import { spanOfCaption } from "./caption-marks.js";
 
 const SHOWN_MS = 3000;
 
@@ -44,7 +44,7 @@ export class Overwrites {
     const hasEvents = frame.view.events !== before?.events;
     const { isRunning } = controller.pace;
     this.#before = { run, view: frame.view };
-    const captionUs = captionTimes(controller.state.line, run)?.previousUs ?? Infinity;
+    const captionUs = spanOfCaption(controller.state.line, run)?.previousUs ?? Infinity;
     // A paused picture keeps its words until the next step.
     if (isRunning || hasEvents) {
       this.#shown = this.#shown.filter(({ untilMs, atUs }) => nowMs < untilMs || atUs > captionUs);

@@ -11,7 +11,7 @@ import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
 import type { Surroundings } from "./placing.js";
-import { variablesFor } from "./variable-list.js";
+import { menuVariables } from "./variable-list.js";
 
 /** Selects the parts that play and step. A narrow element has “One event” and the narrator's switch in the menu “…”. */
 const TIME_CONTROLS = "raft-transport, raft-more-menu";
@@ -85,7 +85,7 @@ export class StageMenu {
       subjectKey(opened),
       html`<raft-action-menu
         .menu=${menu}
-        .variables=${variablesFor(opened, state)}
+        .variables=${menuVariables(opened, state)}
         .openers=${this.#openers(opened)}
         .around=${this.#around(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}

@@ -10,7 +10,7 @@ import { TRACKED_MAX } from "../../../model/core/world/detail-cache.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 
 /** Returns a replica's variables or a message's arguments. Other subjects have none. */
-export function variablesFor(subject: Subject, { run, frame, beforeStep }: State): Variable[] {
+export function menuVariables(subject: Subject, { run, frame, beforeStep }: State): Variable[] {
   if (subject.kind === "replica") {
     const replica = run?.look((world) => world.replica(subject.id, 0));
     const all = replica ? variablesOf(replica, beforeStep?.[subject.id - 1]) : [];

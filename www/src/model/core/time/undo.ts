@@ -27,13 +27,13 @@ export function undoLastAction(
     }
     const tree = run.call("tree");
     const branch = branchOf(figure, tree);
-    const returns = branch !== undefined && leavesAt(last.before, done, figure);
-    if (!returns && run.call("branches").room === 0) {
+    const restoresFigure = branch !== undefined && firstDiffersAt(last.before, done, figure);
+    if (!restoresFigure && run.call("branches").room === 0) {
       status.show(words.no_room_to_undo);
     } else {
       pace.pause();
       session.replace(
-        returns
+        restoresFigure
           ? { ...tree, shown: { branch, ...last.before } }
           : forkedAt(tree, last.before, branch),
       );
@@ -67,7 +67,10 @@ function prepares(one: Intervention, next: Intervention): boolean {
 function branchOf(figure: readonly Intervention[], tree: Recording): number | undefined {
   const actionsByBranch = [tree.interventions ?? []];
   for (const { parent, left_at, interventions } of tree.branches ?? []) {
-    actionsByBranch.push([...before(left_at, actionsByBranch[parent] ?? []), ...interventions]);
+    actionsByBranch.push([
+      ...actionsBefore(left_at, actionsByBranch[parent] ?? []),
+      ...interventions,
+    ]);
   }
   // The author may have added actions at the figure's end, which a later branch has taken back.
   const branch = actionsByBranch.findLastIndex((actions) => beginsWith(actions, figure));
@@ -75,13 +78,18 @@ function branchOf(figure: readonly Intervention[], tree: Recording): number | un
 }
 
 /** True if the action at this moment is the first that differs from the figure's, and has displaced some of those. */
-function leavesAt(moment: Moment, done: readonly Intervention[], figure: readonly Intervention[]) {
-  const kept = before(moment, done);
-  const hasSamePast = beginsWith(figure, kept) && before(moment, figure).length === kept.length;
+function firstDiffersAt(
+  moment: Moment,
+  done: readonly Intervention[],
+  figure: readonly Intervention[],
+) {
+  const kept = actionsBefore(moment, done);
+  const hasSamePast =
+    beginsWith(figure, kept) && actionsBefore(moment, figure).length === kept.length;
   return hasSamePast && figure.length > kept.length && !beginsWith(figure, done);
 }
 
-function before({ events }: Moment, actions: readonly Intervention[]): Intervention[] {
+function actionsBefore({ events }: Moment, actions: readonly Intervention[]): Intervention[] {
   return actions.filter(({ after_events }) => after_events < events);
 }
 
