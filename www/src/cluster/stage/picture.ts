@@ -6,7 +6,7 @@ import { lineOf } from "../../model/core/narrator/line.js";
 import { stateAt } from "../../model/core/shown.js";
 import { LAYOUTS, type State } from "../../model/core/state.js";
 import { frameAfterJump } from "../../model/core/time/recent-notices.js";
-import { copyAt } from "../../model/core/world/end-of-plot.js";
+import { copyAt } from "../../model/core/world/copy-at.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { spanOfCaption } from "../../model/describe/caption-marks.js";
 import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";

@@ -6,7 +6,7 @@ import { isSimulationError } from "../../base/wasm/errors.js";
 import type { Uses } from "./modules.js";
 import type { State } from "./state.js";
 import { frameAfterJump } from "./time/recent-notices.js";
-import { copyAt } from "./world/end-of-plot.js";
+import { copyAt } from "./world/copy-at.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 type Needs = Uses<"store" | "live" | "display" | "time">;

@@ -11,6 +11,8 @@ import type { Span } from "../../../picture/canvas/time-scale.js";
 
 /** The maximum number of events that the core plays in one call. */
 export const EVENTS_AT_ONCE = 100_000;
+/** Bounds a search. A quiet cluster has this many events in about two minutes, which play in a fraction of a second. */
+export const EVENTS_MAX = 100_000;
 
 /** Creates a temporary world, calls `look` with it, and frees it. */
 export function inCopy<T>(

@@ -1,11 +1,8 @@
 /** Finds the moments of a run's captions and of its outcome. Each search has a bound, and needs a copy of the run. */
 import type { Simulation } from "../../../../pkg/raftarium.js";
 import { CONSEQUENCES_US, changesAfter } from "./consequences.js";
-import { goOn, inCopy, playedTo } from "./copies.js";
-import { RunningWorld } from "./running-world.js";
+import { EVENTS_MAX, playedTo } from "./copies.js";
 
-/** A quiet cluster has this many events in about two minutes. They take a fraction of a second. */
-const EVENTS_MAX = 100_000;
 const EVENTS_BETWEEN_LOOKS = 200;
 
 /** Returns the times of the captions that the run reaches within the bound. */
@@ -42,17 +39,4 @@ export function endOfPlotUs(world: Simulation, isLesson: boolean): number | unde
     return undefined;
   }
   return changesAfter(playedTo(world, 0), [lastUs], [], untilUs).at(-1)?.atUs;
-}
-
-/** Returns a copy of the run at a time, or `undefined` if that time is beyond the bound. The caller frees the copy. */
-export function copyAt(run: RunningWorld, us: number): RunningWorld | undefined {
-  const recording = run.enter((world) => world.recording());
-  if (inCopy(recording, run.seed, (world) => world.proceedUntil(us, EVENTS_MAX)) === EVENTS_MAX) {
-    return undefined;
-  }
-  const copy = RunningWorld.open(run.clock, recording);
-  // A recording opens with its own seed as the scenario's, but the captions were written for the original one.
-  copy.scenario.seed = run.scenario.seed;
-  copy.enter((world) => goOn(world, us));
-  return copy;
 }
