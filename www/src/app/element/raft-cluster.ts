@@ -5,13 +5,9 @@
  * <raft-cluster scenario="failover" seed="7" speed="0.1"></raft-cluster>
  * ```
  *
- * Attributes and properties: `scenario` (the name of a shipped scenario, or the JSON text of a
- * scenario, a recording or a CS3700 test file; the property also accepts an object), `link` (the
- * fragment of a link to a moment of a run), `seed`, `speed` (virtual time per wall time), `paused`,
- * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which
- * run in workers), and `theme` (`light` or `dark`; by default it follows the host page). The events
- * are listed in `model/core/events.ts`, and the colours at the top of `picture/canvas/palette.ts`. The element's
- * children are shown without JavaScript, without WebAssembly, and in print (see `still-picture.ts`).
+ * `docs/src/element.md` lists the attributes. The events are listed in `model/core/events.ts`, and the
+ * colours at the top of `picture/canvas/palette.ts`. The element's children are shown without
+ * JavaScript, without WebAssembly, and in print (see `still-picture.ts`).
  *
  * This file holds the element's public interface and its custom element lifecycle. Everything else
  * is in `cluster-view.ts`, which `raftarium-light.js` downloads when the first element enters a page. Calls
