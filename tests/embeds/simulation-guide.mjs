@@ -24,6 +24,16 @@ function pageWithDelay() {
     .replace("</script>", `${block("proceedWithDelay")}</script>`);
 }
 
+/** With a flaw, the program for many seeds must report each run that stopped before its answer. @param {string} site */
+function checkBrokenProperty(site) {
+  const program = block("proceedUntil").replace("const scenario = {", 'const scenario = { replicas: 4, flaw: "votes-twice",');
+  writeFileSync(join(site, "flawed.mjs"), program);
+  const output = execFileSync(execPath, ["flawed.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
+  const broken = output.match(/^seed \d+ /gm)?.length ?? 0;
+  const answered = Number(/^(\d+) seeds/m.exec(output)?.[1]);
+  assert.ok(broken > 0 && broken + answered === 100, output);
+}
+
 /** @param {string} site */
 export function checkSimulationGuide(site) {
   for (const { name, code, output } of PROGRAMS) {
@@ -31,6 +41,7 @@ export function checkSimulationGuide(site) {
     assert.equal(execFileSync(execPath, [`${name}.mjs`], { cwd: site, encoding: "utf8", timeout: 120_000 }), block(output));
     writeFileSync(join(site, `${name}-typed.mts`), block(code));
   }
+  checkBrokenProperty(site);
   const [, script = ""] = /<script type="module">(.*)<\/script>/s.exec(pageWithDelay()) ?? [];
   writeFileSync(join(site, "page-typed.mts"), script.replace("./node_modules/raftarium/core.js", "raftarium/core"));
 
