@@ -4,7 +4,8 @@ import { LAUNCH_OPTIONS } from "./tests/fixture/launch.mjs";
 
 // `cargo xtask test page` builds the site, finds the browser and picks a free port.
 const port = Number(env.RAFTARIUM_PORT ?? 4733);
-const site = env.RAFTARIUM_FIRST_TIER ? "dist-dev" : "dist";
+const isQuickBuild = Boolean(env.RAFTARIUM_FIRST_TIER);
+const site = isQuickBuild ? "dist-dev" : "dist";
 
 // Served below a path, as the site may be: an address that is not relative fails here.
 const base = "/some/sub/path/";
@@ -21,7 +22,7 @@ export default defineConfig({
   // Nothing here measures time: a machine with other work to do may be slow.
   timeout: 400_000,
   expect: { timeout: 60_000 },
-  reporter: "list",
+  reporter: isQuickBuild ? [["list"], ["./tests/fixture/quick-build.ts"]] : "list",
   use: {
     baseURL: url,
     // Otherwise a missing button holds up its worker for the whole timeout of a test.

@@ -66,9 +66,9 @@ function textSizes(part: Locator, rootSizes: string[]): Promise<number[][]> {
 }
 
 // These claims share a test, because each would wait for the same long search.
-test("the instruments download no wasm, keep their sizes under a root of 62.5 %, and scroll to the cluster", async ({
-  page,
-}) => {
+test("the instruments download no wasm, keep their sizes under a root of 62.5 %, and scroll to the cluster", {
+  tag: "@full-site",
+}, async ({ page }) => {
   const modules: string[] = [];
   page.context().on("request", (request) => {
     modules.push(...(/\/(\w+)-[^/]*\.wasm$/.exec(request.url())?.slice(1) ?? []));

@@ -37,7 +37,9 @@ test("the light script shows a cluster and a table @journey", async ({ page }) =
   expect(parts.filter((name) => /guided|chapters|lessons|panels/.test(name))).toEqual([]);
 });
 
-test("a table fetches the simulator only when the reader takes over", async ({ page }) => {
+test("a table fetches the simulator only when the reader takes over", {
+  tag: "@full-site",
+}, async ({ page }) => {
   const parts = await openLight(page, TABLE);
   await expect(page.getByText(WINNERS)).toBeVisible();
   expect(modulesIn(parts)).toEqual(["tables_bg"]);
@@ -49,7 +51,9 @@ test("a table fetches the simulator only when the reader takes over", async ({ p
   expect(modulesIn(parts).sort()).toEqual(["player_bg", "stories_bg", "tables_bg"]);
 });
 
-test("a story fetches the player only when the reader takes over", async ({ page }) => {
+test("a story fetches the player only when the reader takes over", { tag: "@full-site" }, async ({
+  page,
+}) => {
   const parts = await openLight(page, "<raft-story>replicas: A B C\nA wins</raft-story>");
   const takeOver = page.getByRole("button", { name: "Take over from here" });
   await expect(takeOver).toBeVisible();
@@ -59,10 +63,9 @@ test("a story fetches the player only when the reader takes over", async ({ page
   expect(modulesIn(parts)).toEqual(["stories_bg", "player_bg"]);
 });
 
-test("a cluster opens runs by itself, and a story after a download that can be retried", async ({
-  page,
-  complaints,
-}) => {
+test("a cluster opens runs by itself, and a story after a download that can be retried", {
+  tag: "@full-site",
+}, async ({ page, complaints }) => {
   const parts = await openLight(page, "<raft-cluster paused></raft-cluster>");
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
@@ -94,10 +97,9 @@ test("a cluster opens runs by itself, and a story after a download that can be r
   expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
 });
 
-test("a table says so if the laboratory fails to load, and opens it after a retry", async ({
-  page,
-  complaints,
-}) => {
+test("a table says so if the laboratory fails to load, and opens it after a retry", {
+  tag: "@full-site",
+}, async ({ page, complaints }) => {
   await page.route(/player_bg/, (route) => route.fulfill({ status: 503 }));
   await openLight(page, TABLE);
   await page.getByRole("button", { name: /laboratory/ }).click();
@@ -207,10 +209,9 @@ for (const [part, figure, live] of [
   ["table", TABLE, ".finding:first-child"],
   ["tables_bg", TABLE, ".finding:first-child"],
 ] as const) {
-  test(`if ${part} fails to load, each figure says so, and one retry loads all`, async ({
-    page,
-    complaints,
-  }) => {
+  test(`if ${part} fails to load, each figure says so, and one retry loads all`, {
+    tag: part.endsWith("_bg") ? "@full-site" : [],
+  }, async ({ page, complaints }) => {
     const file = `**/raftarium-parts/${part}-*`;
     await page.route(file, (route) => route.fulfill({ status: 503 }));
     await openLight(page, figure.repeat(2));

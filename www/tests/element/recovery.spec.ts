@@ -20,7 +20,7 @@ declare global {
 const CORES = 2;
 
 /** Each test here claims 4 GiB of memory, so no other test runs beside it. */
-const ALONE = { lock: "-exclusive-" };
+const ALONE = { lock: "-exclusive-", tag: "@full-site" };
 
 /**
  * Records the memory of each core that starts. A test that needs the trap in its own call must fill

@@ -1,5 +1,4 @@
 /** The seven stages in the workbench: the ladder, its ticks, hints and solutions. */
-import { fileURLToPath } from "node:url";
 
 import { stageText } from "../../packaging/languages/stages.mjs";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
@@ -91,13 +90,10 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   complaints,
 }) => {
   // A sandboxed frame has an origin of its own, so its scripts need this header.
-  await page.route("**/{assets,raftarium-parts}/*", (route) => {
-    const path = route.request().url().split("/").slice(-2).join("/");
-    const file = new URL(`../../dist/${path}`, import.meta.url);
-    return route.fulfill({
-      path: fileURLToPath(file),
-      headers: { "access-control-allow-origin": "*" },
-    });
+  await page.route("**/{assets,raftarium-parts}/*", async (route) => {
+    const response = await route.fetch();
+    const headers = { ...response.headers(), "access-control-allow-origin": "*" };
+    await route.fulfill({ response, headers });
   });
   const body =
     '<iframe sandbox="allow-scripts" width="400" height="600" src="index.html#own.stage.store"></iframe>';

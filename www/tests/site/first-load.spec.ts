@@ -1,5 +1,4 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
-import { readFile } from "node:fs/promises";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import {
@@ -55,7 +54,7 @@ test("until the first step waits only the guide and what the document names are 
   await openPage(page, "#learn.agreement.1");
   const loaded = await page.evaluate<string[]>("loaded");
   expect(loaded).toContainEqual(expect.stringMatching(/\.wasm$/));
-  const document = await readFile(new URL("../../dist/index.html", import.meta.url), "utf8");
+  const document = await (await page.request.get("./")).text();
   const named = loaded.filter((url) => document.includes(url.slice(url.lastIndexOf("/") + 1)));
   expect(loaded.filter((url) => !named.includes(url)).join()).not.toMatch(
     /controls-|panels-|lessons-|instrument-|\.wasm/,

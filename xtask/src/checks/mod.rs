@@ -269,17 +269,6 @@ fn conclusion(finished: &[Finished], missing: &[&Program], filter: &[String]) ->
     if names.iter().any(|name| filter::WITH_FILTER.contains(name)) {
         hint.push_str(&filter::as_typed(filter));
     }
-    let has_failed = |name| {
-        let mut checks = finished.iter();
-        checks.any(|check| check.name == name && check.status == Status::Failed)
-    };
-    if has_failed("page-dev") {
-        let _ = write!(
-            hint,
-            "\nSome page tests need the full site, whose build takes minutes: cargo xtask test page{}",
-            filter::as_typed(filter)
-        );
-    }
     if !missing.is_empty() {
         let _ = write!(hint, "\n{}", programs::not_found(missing));
     }

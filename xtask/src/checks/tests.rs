@@ -305,22 +305,14 @@ fn a_filter_is_only_for_page_tests_that_are_chosen_by_name() {
 }
 
 #[test]
-fn a_failure_on_the_quick_build_names_the_same_tests_on_the_full_site() {
+fn failed_page_tests_are_repeated_with_their_filter() {
     let filter = ["clicker", "-g", "a press"].map(str::to_owned);
-    let hint = |failing: &str| {
-        let finished = in_queue(&chosen(&["page-dev"]), &[], |check| check.name != failing);
-        conclusion(&finished, &[], &filter).unwrap_err().to_string()
-    };
-    let error = hint("page-dev");
+    let finished = in_queue(&chosen(&["page-dev"]), &[], |it| it.name != "page-dev");
+    let error = conclusion(&finished, &[], &filter).unwrap_err().to_string();
     assert!(
-        error.contains("test page-dev -- clicker -g 'a press'"),
+        error.ends_with("test page-dev -- clicker -g 'a press'"),
         "{error}"
     );
-    assert!(
-        error.ends_with("test page -- clicker -g 'a press'"),
-        "{error}"
-    );
-    assert!(!hint("site-dev").contains("test page --"));
 }
 
 #[test]
