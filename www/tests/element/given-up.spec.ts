@@ -30,20 +30,43 @@ for (const [name, move] of Object.entries(MOVES)) {
   });
 }
 
-test("a request waits on when another is given up, by its own client or by another", async ({
-  lab,
-}) => {
-  lab.open({ ...ONE_ATTEMPT, clients: { attempts_max: 1, request_timeout_us: 0 } });
+/** A client without a timeout waits for ever if its request is lost. */
+function withoutTimeout(attempts_max: number): Scenario {
+  return { ...ONE_ATTEMPT, clients: { attempts_max, request_timeout_us: 0 } };
+}
+
+test("a request waits on when its client gives up an earlier one", async ({ lab }) => {
+  lab.open(withoutTimeout(1));
   const [first, second] = [ask(lab), ask(lab)];
   lab.playUntil(() => lab.view.clients[0]?.current?.sequence === 2);
-  // The answer to the second request is lost, and the client has no timeout.
   lab.apply({ leave: { client: 1 } });
-  for (const _ of [1, 2]) {
-    lab.apply({ request: { client: 2, operation: PUT } });
-  }
   lab.playUntil(() => lab.view.now_us >= 1_000_000);
   expect([await first(), await second()]).toMatchObject([GAVE_UP, "pending"]);
 });
+
+for (const [ending, attempts] of [
+  ["gave_up", 1],
+  ["answered", 100],
+] as const) {
+  test(`a request waits on when another client's of the same number ends as ${ending}`, async ({
+    lab,
+  }) => {
+    lab.open(withoutTimeout(attempts));
+    const outcome = ask(lab);
+    lab.apply({ leave: { client: 1 } });
+    const notices: unknown[] = [];
+    lab.controller.observe({
+      drawFrame: (_, told) => notices.push(...told.map(({ what }) => what)),
+    });
+    lab.apply({ request: { client: 2, operation: PUT } });
+    lab.playUntil(() => lab.view.now_us >= 1_000_000);
+    expect(lab.view.clients[0]?.current?.sequence).toBe(1);
+    expect(notices).toContainEqual({
+      [ending]: expect.objectContaining({ client: 2, sequence: 1 }),
+    });
+    expect(await outcome()).toBe("pending");
+  });
+}
 
 test("without a form, a given-up get adds nothing to the status line", async ({ lab }) => {
   lab.open(ONE_ATTEMPT);
