@@ -459,6 +459,7 @@ test("stepping names the same winners, commits and answers as playing, by hand a
     }
     expect(facts.length, trail).toBeGreaterThan(4);
     const byHand = outcomesIn(facts);
+    expect(byHand.length, trail).toBeGreaterThan(0);
     const endUs = lab.simulation.nowUs;
     const link = controller.sharing.address()?.fragment ?? "";
 

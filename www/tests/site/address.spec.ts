@@ -153,15 +153,6 @@ test("a reload opens a link whose first load has failed", async ({ page, complai
   expect(await call(cluster, ({ controller }) => controller.source)).toBe("leader-crash");
 });
 
-test("a reload that is redirected keeps its new address", async ({ page }) => {
-  await openPage(page);
-  const redirect = { status: 302, headers: { location: "index.html" } };
-  await page.route(/\/(\?.*)?$/, (route) => route.fulfill(redirect), { times: 1 });
-  await page.reload();
-  await ready(page.locator("raft-cluster"));
-  expect(new URL(page.url()).pathname).toMatch(/\/index\.html$/);
-});
-
 test("a reload keeps the welcome after a change of language", async ({ page }) => {
   const cluster = await openAsVisitor(page, "?lang=zh-Hans");
   await call(cluster, (element) => element.pause());

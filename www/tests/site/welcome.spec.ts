@@ -93,9 +93,16 @@ for (const address of ["", "?lang=zh-Hans"]) {
         expect(Math.min(...gaps), `${part}, ${width}×${height}: ${gaps}`).toBeGreaterThan(-0.5);
       }
     }
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await goTo(cluster, 500_000);
+    // The note on the translation leaves with the welcome, and its room goes to the stage.
+    const [note] = await page.locator(".translation-note:visible").all();
+    const gain = note ? (await boxOf(note)).height : 0;
     const before = await boxOf(cluster.locator("raft-stage"));
-    await page.locator(".welcome").evaluate((welcome) => welcome.remove());
+    await cluster.locator("button.verb").first().click();
+    await expect(page.locator(".welcome")).toBeHidden();
     await laidOut(cluster);
-    expect(await boxOf(cluster.locator("raft-stage"))).toEqual(before);
+    const after = await boxOf(cluster.locator("raft-stage"));
+    expect(after).toEqual({ ...before, y: before.y - gain, height: before.height + gain });
   });
 }
