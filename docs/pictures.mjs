@@ -19,7 +19,6 @@ const TEST_FILES = [
   "110-partition-hard",
   "160-advanced-all",
 ].map((name) => fileURLToPath(new URL(`../src/course/shipped/${name}.json`, import.meta.url)));
-const EMBED = fileURLToPath(new URL("../tests/embeds/plain/index.html", import.meta.url));
 const SCHEMES = ["light", "dark"];
 
 /** The time between two frames of the animation, and its rest after each result. */
@@ -33,7 +32,7 @@ const PICTURES = {
   endings: { schemes: ["light"], show: (page) => showLesson(page, "3.8.7", "raft-endings canvas") },
   course: { schemes: ["light"], show: showCourse },
   report: { schemes: ["light"], show: showReport },
-  embed: { schemes: ["light"], show: showEmbed },
+  figures: { schemes: ["light"], show: showFigures },
 };
 
 const { server, url } = await serve(DIST);
@@ -69,19 +68,23 @@ async function showCluster(page) {
   return page;
 }
 
-/** Opens the first example of the manual's page about embedding, 1.5 s into the run. */
-async function showEmbed(page) {
-  await page.setViewportSize({ width: 800, height: 600 });
-  await page.goto(`${url}#laboratory`);
-  await page.waitForFunction(() => document.querySelector("raft-cluster")?.snapshot);
-  const html = await readFile(EMBED, "utf8");
-  await page.evaluate((html) => {
-    const { body } = new DOMParser().parseFromString(html, "text/html");
-    document.head.querySelector("link[rel=stylesheet]")?.remove();
-    document.body.replaceWith(document.adoptNode(body));
-  }, html);
-  await goTo(page, 1_500_000);
-  return { screenshot: () => page.screenshot({ fullPage: true }) };
+/** Opens the README's tag above the gallery's figure of a log's repair. Both show their posters. */
+async function showFigures(page) {
+  const tagIn = async (path, scenario) => {
+    const text = await readFile(new URL(path, import.meta.url), "utf8");
+    return `${text.match(new RegExp(`<raft-cluster scenario="${scenario}".*?>`))[0]}</raft-cluster>`;
+  };
+  const tags = [await tagIn("../README.md", "failover"), await tagIn("src/gallery.md", "log-repair")];
+  const body = `<!doctype html><html lang="en"><script type="module" src="raftarium-light.js"></script>
+    <body style="display: grid; gap: 16px; margin: 0">${tags.join("")}`;
+  await page.setViewportSize({ width: 760, height: 1200 });
+  await page.route("**/figures.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${url}figures.html`);
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll("raft-cluster")].every((tag) => tag.controller?.state.showsPoster),
+  );
+  await page.waitForTimeout(1000);
+  return page.locator("body");
 }
 
 async function goTo(page, us) {

@@ -2,8 +2,6 @@
 
 #![cfg(not(target_family = "wasm"))]
 
-#[path = "../support/pins.rs"]
-mod pins;
 #[path = "../../src/raft/tests/support/seeds.rs"]
 mod seeds;
 mod stories;

@@ -85,19 +85,10 @@ fn every_example_plays_to_its_end_and_can_be_drawn() {
 
 #[test]
 fn the_stories_of_the_manual_play_to_their_end() {
-    for page in [
-        include_str!("../../../docs/src/stories.md"),
-        include_str!("../../../README.md"),
-    ] {
-        let blocks = page.split("```raft-story").skip(1);
-        assert!(
-            blocks
-                .map(|rest| played(rest.split("```").next().unwrap()))
-                .map(|story| story.steps.len())
-                .sum::<usize>()
-                > 0
-        );
-    }
+    let page = include_str!("../../../docs/src/stories.md");
+    let blocks = page.split("```raft-story").skip(1);
+    let stories = blocks.map(|rest| played(rest.split("```").next().unwrap()));
+    assert!(stories.map(|story| story.steps.len()).sum::<usize>() > 0);
 }
 
 #[test]

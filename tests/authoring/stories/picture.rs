@@ -514,12 +514,3 @@ fn a_picture_grows_linearly_then_shows_only_logs_and_is_refused_at_last() {
         3
     );
 }
-
-#[test]
-fn the_readme_shows_the_picture_of_its_story() {
-    let (_, block) = include_str!("../../../README.md")
-        .split_once("```raft-story")
-        .unwrap();
-    let story = played(block.split("```").next().unwrap());
-    crate::pins::assert_pinned("docs/src/pictures/story.svg", &file(&story, 780));
-}
