@@ -7,17 +7,20 @@ import { scrollable } from "../ui/scrollable.js";
 
 /**
  * Renders the line. A figure without controls mentions neither its moment nor the button “Play”. With `namesSubject`,
- * the hint at “Play” is only spoken, because it would cover the sentence that says what the run is about.
+ * the hint at “Play” is left out, because it would cover the sentence that says what the run is about. That hint is
+ * never announced, because a figure shows it as soon as it comes into view, and would interrupt the page's text.
  */
 export function statusLine(state: State, hasControls: boolean, namesSubject: boolean) {
   const kind = state.statusLine?.kind;
   const isAboutPlayback = kind === "moment" || kind === "start";
-  const text = isAboutPlayback && !hasControls ? undefined : state.statusLine?.text;
-  const isQuiet = !text || kind === "moment" || (kind === "start" && namesSubject);
+  const isOmitted = (isAboutPlayback && !hasControls) || (kind === "start" && namesSubject);
+  const text = isOmitted ? undefined : state.statusLine?.text;
+  const isQuiet = !text || kind === "moment";
+  const live = text && kind === "start" ? "off" : nothing;
   const label =
     kind === "step_forwards" || kind === "step_back"
       ? html`<b>${kind === "step_back" ? words.comes_next : words.just_now}</b>${space()}`
       : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
-  return html`<p class="status" role="status" tabindex="-1" ?data-step=${kind === "step_forwards"} ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
+  return html`<p class="status" role="status" aria-live=${live} tabindex="-1" ?data-step=${kind === "step_forwards"} ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
 }

@@ -8,7 +8,7 @@ import narratorWords from "../../../../src/text/en/tour.json" with { type: "json
 import { say } from "../../base/text/say.js";
 import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
-import { holdsTime } from "../../model/core/narrator/line.js";
+import { counterOf, holdsTime } from "../../model/core/narrator/line.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import { isOpening } from "../../model/core/time/captions.js";
 import { strandedNote } from "../controls/flaw.js";
@@ -216,13 +216,12 @@ export class RaftNarratorLine extends Part {
   /** Says how far the reader is in a figure's captions. */
   #counter() {
     const { narrator, state } = this.controller;
-    const number = state.line?.captionNumber;
-    if (!number || !narrator.room?.ends || state.showsPoster) {
+    const counter = counterOf(state, narrator.room);
+    if (!counter || state.showsPoster) {
       return nothing;
     }
-    const count = state.run?.scenario.story.length ?? 0;
-    const long = say(narratorWords.counter, { number, count });
-    const short = say(narratorWords.counter_short, { number, count });
+    const long = say(narratorWords.counter, counter);
+    const short = say(narratorWords.counter_short, counter);
     return html`<small class="counter" data-short=${short}><span>${long}</span></small>`;
   }
 

@@ -16,8 +16,10 @@ import { spokenKeys } from "../../model/core/commands.js";
 import type { Frame } from "../../model/core/session.js";
 import { seatedClients } from "../../model/describe/simulated.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
+import { contentsOf } from "../../picture/paint/marks/pills.js";
 import { pairsOf } from "../../picture/paint/world/links.js";
-import type { Shortfall } from "../../picture/scene/scene.js";
+import { voteText } from "../../picture/paint/world/replicas.js";
+import type { Replica } from "../../picture/scene/scene.js";
 import { type Subject, sameSubject, subjectKey } from "../../picture/scene/subject.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { repeat } from "../ui/repeat.js";
@@ -38,6 +40,7 @@ export interface Item {
 export class RaftStageA11y extends LitElement {
   static override properties = {
     heading: { attribute: false },
+    preview: { attribute: false },
     frame: { attribute: false },
     listed: { attribute: false },
     playing: { attribute: false },
@@ -48,11 +51,13 @@ export class RaftStageA11y extends LitElement {
     freeze: { attribute: false },
     entries: { attribute: false },
     values: { attribute: false },
-    shortfall: { attribute: false },
+    drawnReplica: { attribute: false },
     current: { state: true },
   };
   /** The figure's title, if it has one. */
   declare heading: string | undefined;
+  /** The caption of the figure's poster, while the poster is shown. */
+  declare preview: string | undefined;
   declare frame: Frame | undefined;
   /** The items and the description of the keys, for a stage that has no `frame` of the simulator. */
   declare listed: { readonly items: Item[]; readonly keys: string } | undefined;
@@ -69,7 +74,8 @@ export class RaftStageA11y extends LitElement {
   declare entries: () => readonly Item[];
   /** Returns the applied values that are drawn at a replica. */
   declare values: (replica: ReplicaView) => readonly string[];
-  declare shortfall: ((id: number) => Shortfall | undefined) | undefined;
+  /** Returns a replica as the last frame has drawn it. */
+  declare drawnReplica: ((id: number) => Replica | undefined) | undefined;
   /** The subject that gets the focus when the user tabs to the stage. */
   declare private current: Subject | undefined;
 
@@ -81,11 +87,6 @@ export class RaftStageA11y extends LitElement {
       inset: 0;
       overflow: hidden;
       pointer-events: none;
-    }
-    p {
-      position: absolute;
-      margin: 0;
-      opacity: 0;
     }
     button {
       position: absolute;
@@ -122,12 +123,13 @@ export class RaftStageA11y extends LitElement {
   }
 
   override render() {
-    return html`<p id="keys">
+    const name = this.heading ? labelled(words.stage, this.heading) : words.stage;
+    return html`<p id="keys" hidden>
         ${this.listed?.keys ?? spokenKeys()}
       </p>
       <div
       role="group"
-      aria-label=${this.heading ? labelled(words.stage, this.heading) : words.stage}
+      aria-label=${joined("clauses", [name, this.preview])}
       aria-describedby="keys"
       @keydown=${this.#keydown}
       @focusout=${() => this.moved(undefined)}
@@ -213,15 +215,17 @@ export class RaftStageA11y extends LitElement {
   #replica(replica: ReplicaView, view: View): Item {
     const selected = this.selected.includes(replica.id);
     const values = joined("items", this.values(replica));
-    const shortfall = this.shortfall?.(replica.id);
+    const drawn = this.drawnReplica?.(replica.id);
+    const [tally] = contentsOf({ votes: drawn?.votes });
+    const vote = tally?.texts[0] ?? (drawn && voteText(drawn));
     return {
       subject: { kind: "replica", id: replica.id },
       label: joined("phrases", [
         joined("clauses", [
-          replicaLabel(replica, view),
+          joined("phrases", [replicaLabel(replica, view), vote]),
           values && say(words.store_holds, { values }),
         ]),
-        shortfall && words[shortfall],
+        drawn?.shortfall && words[drawn.shortfall],
         selected && words.is_selected,
       ]),
       pressed: selected,

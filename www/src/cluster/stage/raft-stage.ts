@@ -32,7 +32,7 @@ import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
 import { StageInput } from "./stage-input.js";
 import { StoreRows } from "./store-rows.js";
-import { titleOf } from "./title.js";
+import { previewOf, titleOf } from "./title.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
 const STILL_MS = 500;
@@ -58,6 +58,8 @@ export class RaftStage extends Part {
     "logs",
     "source",
     "offScreen",
+    "line",
+    "showsPoster",
   ] as const;
   /** The parts of the stage to show. By default, all are shown. */
   declare shown: StageParts | undefined;
@@ -196,6 +198,11 @@ export class RaftStage extends Part {
     if (before.run !== after.run) {
       this.hovered = undefined;
     }
+    // Tab can reach the stage before its poster, and a screen reader has then spoken the stage's name already.
+    const preview = previewOf(after);
+    if (preview && preview !== previewOf(before) && this.matches(":focus-within")) {
+      this.controller.narrator.voice.say(preview);
+    }
     if (before.colours !== after.colours) {
       this.#stage?.refreshTheme();
       this.requestUpdate();
@@ -274,7 +281,7 @@ export class RaftStage extends Part {
   }
 
   override render() {
-    const { playing, selected } = this.controller.state;
+    const { playing, selected, showsPoster } = this.controller.state;
     const { run, frame } = this.controller.state.shown;
     const { director, drawing } = this;
     const majorities = drawing?.scene.majorities;
@@ -298,6 +305,7 @@ export class RaftStage extends Part {
       ${this.drawn ? nothing : html`<p class="placeholder" aria-hidden="true">${stageWords.loading}</p>`}
       <raft-stage-a11y
         .heading=${titleOf(this.controller.state)}
+        .preview=${previewOf(this.controller.state)}
         .frame=${frame}
         .listed=${frame ? undefined : this.#names()}
         .playing=${playing}
@@ -308,12 +316,12 @@ export class RaftStage extends Part {
         .freeze=${this.#freeze}
         .entries=${this.#entries}
         .values=${this.#values}
-        .shortfall=${this.#shortfall}
+        .drawnReplica=${this.#drawnReplica}
         @keydown=${this.#input.keydown}
         @focusout=${this.#input.focusLeft}
       ></raft-stage-a11y>
       ${this.#storeRows.render(this.#stage?.zoom)}
-      <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
+      <p class="unseen harm" aria-live=${showsPoster ? "off" : "polite"}>${harm && harmText(harm)}</p>
       ${majorities ? html`<p class="unseen">${majoritiesText(majorities)}</p>` : nothing}
       ${overlays ? html`<p class="unseen">${overlays}</p>` : nothing}
       ${this.#tooltip()} ${this.#menu.render(this.#stage)}
@@ -360,7 +368,7 @@ export class RaftStage extends Part {
       : {};
     return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
   };
-  readonly #shortfall = (id: number) => this.drawing?.scene.replicas[id - 1]?.shortfall;
+  readonly #drawnReplica = (id: number) => this.drawing?.scene.replicas[id - 1];
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {

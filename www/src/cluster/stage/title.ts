@@ -1,5 +1,6 @@
-/** The title by which a screen reader distinguishes the figures of a page. */
-import { translated } from "../../base/text/say.js";
+/** The texts by which a screen reader distinguishes the figures of a page. */
+import words from "../../../../src/text/en/tour.json" with { type: "json" };
+import { joined, translated } from "../../base/text/say.js";
 import { CORE, shippedTitles } from "../../base/wasm/load.js";
 import type { State } from "../../model/core/state.js";
 import { mayNarrateRecording } from "../../model/core/time/captions.js";
@@ -18,4 +19,11 @@ export function titleOf(state: State): string {
   // A run that was made by hand still has the title of the scenario with which it began.
   const isByHand = run.recorded.length > 0 && !mayNarrateRecording(state);
   return isByHand ? "" : translated(run.scenario.title);
+}
+
+/** Returns the line below a poster, if the figure shows one. */
+export function previewOf({ showsPoster, line }: State): string | undefined {
+  return showsPoster && line?.text
+    ? joined("sentences", [words.poster_label, line.text])
+    : undefined;
 }

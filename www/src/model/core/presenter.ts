@@ -166,10 +166,11 @@ export class Presenter implements FrameSink {
     if (from || (kind !== "undone" && kind !== "summary")) {
       status.clear();
     }
-    if (found) {
-      status.show(say(statusWords.at, { moment: momentText(now) }), "moment");
-    } else {
+    if (!found) {
       status.show(statusWords.there_is_none);
+    } else if (from) {
+      // Only a seek is announced. A figure also replays its run whenever it comes into view.
+      status.show(say(statusWords.at, { moment: momentText(now) }), "moment");
     }
     if (from && (branch !== store.state.branches?.shown || now.events < from.events)) {
       store.send("raft-rewind", { from, to: { events: now.events, at_us: now.at_us } });

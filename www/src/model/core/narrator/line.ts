@@ -50,6 +50,13 @@ export function holdsTime(line: Line | undefined): boolean {
   return isGenerated(line) || line?.kind === "caption";
 }
 
+/** Returns the number of the line's caption and the count of all captions, for a figure. */
+export function counterOf({ line, run }: State, room: NarratorRoom | undefined) {
+  const number = line?.captionNumber;
+  const count = run?.scenario.story.length ?? 0;
+  return number && room?.ends ? { number, count } : undefined;
+}
+
 export function lineOf(
   state: State,
   room: NarratorRoom | undefined,

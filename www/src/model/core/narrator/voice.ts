@@ -1,10 +1,12 @@
 /** Chooses the text of the cluster's live region, which a screen reader speaks. */
+import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Notice } from "../../../../pkg/raftarium.js";
 import { isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
-import { joined } from "../../../base/text/say.js";
+import { joined, say } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
-import { holdsTime, type Line } from "./line.js";
+import { counterOf, holdsTime, type Line } from "./line.js";
+import type { NarratorRoom } from "./narrator.js";
 import { isRecount } from "./sentence-queue.js";
 import { outcomeText } from "./sentences.js";
 
@@ -26,7 +28,7 @@ export class Voice {
   }
 
   /** Speaks each sentence for which time waits. Otherwise speaks only answers, faults and new leaders. */
-  follow(notices: readonly Notice[]): void {
+  follow(notices: readonly Notice[], room: NarratorRoom): void {
     const { store, live } = this.#uses;
     const { line, statusLine } = store.state;
     const isCount = line?.fact && isRecount(this.#line?.fact, line.fact);
@@ -43,7 +45,11 @@ export class Voice {
     const busyMs = this.#freeMs - store.platform.nowMs();
     this.#cancelRedraw?.();
     if (sentence || (this.#unsaid.length > 0 && busyMs <= 0)) {
-      this.say(joined("sentences", [...this.#unsaid.splice(0).map(outcomeText), sentence]));
+      const outcomes = this.#unsaid.splice(0).map(outcomeText);
+      const counter = sentence && counterOf(store.state, room);
+      this.say(
+        joined("sentences", [...outcomes, sentence, counter && say(words.counter, counter)]),
+      );
     } else if (this.#unsaid.length > 0) {
       // A paused cluster draws no further frame by itself.
       this.#cancelRedraw = store.platform.after(busyMs, () => live.loop?.redraw());

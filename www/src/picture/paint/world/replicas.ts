@@ -197,16 +197,25 @@ function drawTexts(
   }
 }
 
+/** Returns the vote that an ordinary follower shows in place of its role. */
+export function voteText(replica: Replica): string | undefined {
+  const { votedFor } = replica;
+  return votedFor && isOrdinaryFollower(replica)
+    ? say(words.voted_for, { replica: votedFor })
+    : undefined;
+}
+
+function isOrdinaryFollower({ status, role = "follower", standing }: Replica): boolean {
+  const isVoter = standing !== "learner" && standing !== "outsider";
+  return status === "running" && role === "follower" && isVoter;
+}
+
 /** Returns the words for the replica's role, longest first. An ordinary follower has none. */
 function rolesOf(replica: Replica): string[] {
-  const { status, role = "follower", standing, votedFor } = replica;
-  if (
-    status === "running" &&
-    role === "follower" &&
-    standing !== "learner" &&
-    standing !== "outsider"
-  ) {
-    return votedFor === undefined ? [] : [say(words.voted_for, { replica: votedFor })];
+  const { status, role } = replica;
+  if (isOrdinaryFollower(replica)) {
+    const vote = voteText(replica);
+    return vote ? [vote] : [];
   }
   const shorter =
     status === "crashed"

@@ -1,0 +1,81 @@
+/** A figure's live regions and accessible names. */
+import type { Locator } from "@playwright/test";
+import { call, expect, goTo, laidOut, ready, replica, test } from "../cluster.js";
+import { host, rehost } from "../element/host-page.js";
+
+const GAP = `<p style="height: 300vh"></p>`;
+/** R1 and R2 time out together, and each reaches one follower. */
+const SCENARIO = JSON.stringify({
+  title: "A tie",
+  replicas: 4,
+  seed: 1,
+  network: { latency: { fixed: { us: 10_000 } } },
+  actions: [
+    { at_us: 0, do: { cut: { from: 1, to: 4 } } },
+    { at_us: 0, do: { cut: { from: 2, to: 3 } } },
+    { at_us: 1000, do: { time_out: { replica: 1 } } },
+    { at_us: 1000, do: { time_out: { replica: 2 } } },
+  ],
+  story: [{ say: "The replicas start." }, { say: "The votes are tied.", at_us: 60_000 }],
+});
+const FIGURE = `<raft-cluster scenario='${SCENARIO}' level="steps" data-poster="0.07" paused></raft-cluster>`;
+
+/** Returns the texts in a cluster's live regions. */
+async function announced(cluster: Locator): Promise<string[]> {
+  const regions = cluster.locator(
+    ":is([role=status], [role=alert], [aria-live]):not([aria-live=off])",
+  );
+  return (await regions.allTextContents()).map((text) => text.trim()).filter(Boolean);
+}
+
+test("a figure that only comes into view is silent", async ({ sharedPage: page }) => {
+  const played = await host(page, FIGURE);
+  await goTo(played, 50_000);
+  const link = await call(played, (it) => it.link);
+  for (const attributes of [
+    `scenario='${SCENARIO}' level="steps" data-poster="0.07"`,
+    `scenario='${SCENARIO}' level="steps"`,
+    `scenario='${SCENARIO}' level="play"`,
+    `scenario='${SCENARIO}' level="all"`,
+    `link="${link}" level="steps"`,
+    `scenario="commits-older-term" level="steps" data-poster="3"`,
+  ]) {
+    const cluster = await rehost(page, `<raft-cluster ${attributes} paused></raft-cluster>`);
+    await laidOut(cluster);
+    expect.soft(await announced(cluster), attributes).toEqual([]);
+  }
+});
+
+test("a poster's caption is in the stage's name, and the drawn votes are in the replicas' names", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await host(page, FIGURE);
+  const stage = cluster.getByRole("group", { name: /^Stage/ });
+  await expect(cluster.locator("raft-now")).toHaveText("Preview: The votes are tied.");
+  await laidOut(cluster);
+  expect
+    .soft(await stage.getAttribute("aria-label"))
+    .toBe("Stage: A tie; Preview: The votes are tied.");
+  await expect(stage).toHaveAccessibleDescription(/arrow/i);
+  expect.soft(await cluster.locator("raft-stage-a11y").ariaSnapshot()).not.toMatch(/arrow/i);
+  expect.soft(await replica(cluster, 1).getAttribute("aria-label")).toContain("2 votes, needs 3");
+  expect.soft(await replica(cluster, 4).getAttribute("aria-label")).toContain("voted R2");
+
+  await cluster.getByRole("button", { name: "Step forward" }).click();
+  await expect(stage).toHaveAccessibleName("Stage: A tie");
+  await expect(replica(cluster, /vote/)).toHaveCount(0);
+  await expect(cluster.locator(".voice")).toContainText("The replicas start.");
+  expect(await announced(cluster)).toEqual(["The replicas start. 1 of 2"]);
+});
+
+test("a figure that gets the focus before it has its poster announces the caption", async ({
+  sharedPage: page,
+}) => {
+  await host(page, `${FIGURE}${GAP}${FIGURE}`);
+  const cluster = page.locator("raft-cluster").last();
+  await replica(cluster, /^R1$/).focus();
+  await ready(cluster);
+  await expect(cluster.locator("raft-now")).toHaveText("Preview: The votes are tied.");
+  await laidOut(cluster);
+  expect(await announced(cluster)).toEqual(["Preview: The votes are tied."]);
+});
