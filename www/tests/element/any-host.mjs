@@ -246,10 +246,7 @@ export async function anyHost({ seed, steps }) {
     guest.remove();
     ask(guest.put("too", "late"));
   }
-  // A busy machine may need many rounds. The caller reports a request that never settles.
-  for (let round = 0; round === 0 || (settled < asked && round < 200); round += 1) {
-    await new Promise((resolve) => setTimeout(resolve, 300));
-  }
+  await new Promise((resolve) => setTimeout(resolve, 300));
   for (const element of bystanders) {
     const alert = element.renderRoot.querySelector("[role=alert]");
     if (alert) faults.push(`${element.id} says: ${alert.textContent}`);

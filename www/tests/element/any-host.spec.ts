@@ -268,6 +268,35 @@ test("a listener may leave, open another, or bring about what it listens to", as
   await otherGoesOn();
 });
 
+test("no default scenario starts after a listener to the first error has removed the element, or opened another", async ({
+  page,
+}) => {
+  await openPage(page);
+  const seen = await page.evaluate(async () => {
+    const mistyped = async (react: (element: RaftCluster) => void) => {
+      const element = Object.assign(document.createElement("raft-cluster"), {
+        scenario: "failovr",
+        paused: true,
+      });
+      document.body.prepend(element);
+      await new Promise((resolve) => {
+        element.addEventListener("raft-error", () => resolve(react(element)), { once: true });
+      });
+      return element;
+    };
+    const removed = await mistyped((element) => element.remove());
+    let answer = "pending";
+    removed.put("x", "1").catch(({ name }: Error) => (answer = name));
+    const replaced = await mistyped((element) => element.open({ title: "Instead" }));
+    return {
+      answer,
+      hasRun: removed.simulation !== undefined,
+      title: replaced.simulation?.scenario().title,
+    };
+  });
+  expect(seen).toEqual({ answer: "NoWorldError", hasRun: false, title: "Instead" });
+});
+
 test("an answer resolves its request, whoever takes the notices", async ({ page }) => {
   const otherGoesOn = await openTwo(page);
   const told = await page.evaluate(async () => {

@@ -267,7 +267,9 @@ export class Session implements Resident {
     this.#awake = true;
     const isLoaded = await this.#load();
     store.platform.resumeLanguage?.();
-    if (!isLoaded || !this.#awake || live.run || this.#resume()) {
+    // Each failure below has listeners, which may remove the element or open another world.
+    const needsRun = () => this.#awake && !live.run;
+    if (!isLoaded || !needsRun() || this.#resume() || !needsRun()) {
       return;
     }
     const { source } = store.state;
@@ -280,9 +282,9 @@ export class Session implements Resident {
     const others =
       this.seed === undefined ? [FIRST_SCENARIO] : [store.state.source, FIRST_SCENARIO];
     for (const other of others) {
-      this.#note(other, undefined);
-      if (this.#start(other)) {
-        return;
+      if (needsRun()) {
+        this.#note(other, undefined);
+        this.#start(other);
       }
     }
   }
