@@ -113,6 +113,22 @@ for (const width of [750, 360]) {
   });
 }
 
+test("a changed value can be read in the forced colours of a dark theme", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openFigure(page, 750);
+  await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
+  await clickOnStage(cluster, 1);
+  await choose(cluster, "Variables");
+  await button(cluster, "Step forward").click();
+  const coloursOf = (part: string) =>
+    cluster.locator(`raft-action-menu ${part}`).evaluate((it) => {
+      const { color, backgroundColor } = getComputedStyle(it);
+      return [color, backgroundColor];
+    });
+  expect(await coloursOf("mark")).toEqual(["rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
+});
+
 test("the keyboard steps from the variables and from the buttons, and Enter elsewhere closes them", async ({
   sharedPage: page,
 }) => {

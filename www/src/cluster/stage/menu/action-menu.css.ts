@@ -199,6 +199,13 @@ export const actionMenuStyle = css`
     background: var(--_tint);
     color: inherit;
   }
+  /* The system would force black text, which needs an opaque highlight. The border marks the change. */
+  @media (forced-colors: active) {
+    mark {
+      background: Canvas;
+      color: CanvasText;
+    }
+  }
   /* “Back” stands beside the note, so that a leader's list still fits into the ring. */
   .variables p {
     margin: 0.125rem 2.75rem 0.125rem 0;
