@@ -1,6 +1,6 @@
 /** The welcome gives its room to the picture once the newcomer acts. */
-import { call, expect, goTo, laidOut, openAsVisitor, test } from "../cluster.js";
-import { boxOf } from "../looks.js";
+import { call, expect, goTo, laidOut, nextFrames, openAsVisitor, test } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
 
 for (const [width, height, name] of [
   [1024, 768, "Crash R2"],
@@ -106,3 +106,25 @@ for (const address of ["", "?lang=zh-Hans"]) {
     expect(after).toEqual({ ...before, y: before.y - gain, height: before.height + gain });
   });
 }
+
+test("under the text spacing of WCAG 1.4.12, the welcome covers no button", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const cluster = await openAsVisitor(page, "");
+  const buttons = [".top .again", ".top raft-view-menu"].map((it) => cluster.locator(it));
+  await expect(cluster.getByRole("button", { name: /^View/ })).toBeVisible();
+  await page.locator("html, html *").evaluateAll((all) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(
+      "* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }",
+    );
+    for (const root of [document, ...all.flatMap((it) => it.shadowRoot ?? [])]) {
+      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+    }
+  });
+  await nextFrames(page, 3);
+  const welcome = await boxOf(page.locator(".welcome"));
+  for (const button of buttons) {
+    expect(overlap(welcome, await boxOf(button))).toBe(false);
+  }
+  expect((await boxOf(page.locator(".welcome span"))).height).toBeLessThanOrEqual(welcome.height);
+});

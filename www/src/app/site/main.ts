@@ -28,7 +28,7 @@ import { listenEverywhere } from "./keys.js";
 import { prepareLessons } from "./lessons.js";
 import { showNotLoaded, showSection } from "./sections.js";
 import { keepTitle } from "./title.js";
-import { dismissWelcomeOnAction } from "./welcome.js";
+import { dismissWelcomeOnAction, followTextSpacing } from "./welcome.js";
 
 if (isTooOld()) {
   // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.
@@ -75,6 +75,7 @@ if (cluster) {
   handOver(cluster);
   keepTitle(cluster);
   dismissWelcomeOnAction(cluster);
+  followTextSpacing();
   listenEverywhere(cluster);
   const { controller } = cluster;
   // On the site, every run is one that the reader has opened, so it is explained from its start.

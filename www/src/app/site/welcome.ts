@@ -1,4 +1,4 @@
-/** Gives the room of the newcomer's welcome to the picture, at the first request or fault. */
+/** The room of the newcomer's welcome, which goes to the picture at the first request or fault. */
 import { tagOf } from "../../base/wasm/match.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 
@@ -25,4 +25,20 @@ export function dismissWelcomeOnAction(cluster: RaftCluster): void {
       follow();
     }
   });
+}
+
+/**
+ * Marks a welcome whose reader has widened the spacing of text. The toolbar's buttons are then too wide
+ * to have the welcome between them, and no media query reports that.
+ */
+export function followTextSpacing(): void {
+  const link = document.querySelector(".welcome a");
+  if (link) {
+    const mark = () => {
+      const isSpaced = Number.parseFloat(getComputedStyle(link).letterSpacing) > 0;
+      link.parentElement?.classList.toggle("spaced", isSpaced);
+    };
+    // The mark changes the link's size, which an observer reports as an error within the same frame.
+    new ResizeObserver(() => requestAnimationFrame(mark)).observe(link);
+  }
 }
