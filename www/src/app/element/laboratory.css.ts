@@ -51,6 +51,12 @@ export const laboratoryLayout = css`
   .laboratory raft-stage {
     flex: 1 1 calc(var(--_good-height, 26rem) - var(--_form-growth, 0px) - var(--_line-growth, 0px));
   }
+  /* A low window shows a figure's picture with its caption. A frame may take its height from the figure, and a slide scales it. */
+  @media (orientation: landscape) and (height < 32em) {
+    :host(:not(:state(framed), [data-fitted])) .laboratory:not(.full) raft-stage {
+      flex-basis: min(var(--_good-height, 26rem), 100svh - var(--_line-row) - var(--_time-row) - 4 * var(--_gap));
+    }
+  }
   raft-instrument,
   raft-spacetime {
     flex: 1 1 26rem;
@@ -128,6 +134,11 @@ export const laboratoryLayout = css`
   raft-now[waits] {
     align-content: center;
     background: var(--_tint);
+  }
+  /* A poster's caption that is too long for its row grows away from the buttons. */
+  raft-now[previews] {
+    align-self: end;
+    background: var(--_ground);
   }
   .status b {
     color: var(--_accent);
@@ -241,6 +252,12 @@ export const laboratoryLayout = css`
     /* The strip above names the broken rule, and the button is the next step. */
     .banner:has(.since) p span {
       display: none;
+    }
+  }
+  /* Here a caption may need a fourth line, which would cover the picture's legend. */
+  @container (width < 20rem) {
+    .steps:not(.full) .line {
+      margin-block-start: 0.875rem;
     }
   }
   /* The line is too small for a failure, which also takes the form's row until it is closed. */

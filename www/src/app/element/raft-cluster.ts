@@ -448,6 +448,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#scheme.follow();
+    if (window.parent !== window) {
+      this.#states.add("framed");
+    }
     this.#call((view) => view.attach());
     if (!this.#view) {
       void this.#download();

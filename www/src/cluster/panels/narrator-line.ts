@@ -87,10 +87,11 @@ export class RaftNarratorLine extends Part {
         -webkit-line-clamp: var(--_reserved-lines, var(--_lines, 2));
         unicode-bidi: isolate;
       }
-      /* Time waits for this sentence, or a figure ends on it, so none of it may be cut off. */
+      /* Time waits for this sentence, or a figure previews it or ends on it, so none of it may be cut off. */
       .paced span,
+      :host([previews]) .narration span,
       .narration.alone:has(+ .again) span {
-        -webkit-line-clamp: none;
+        display: block;
       }
       /* The counter shares the room of “Skip”. More width would change how captions are divided, and so their timing. */
       .counter {
@@ -192,6 +193,7 @@ export class RaftNarratorLine extends Part {
       root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", holdsTime(line));
+    this.toggleAttribute("previews", this.controller.state.showsPoster);
   }
 
   override updated(): void {
