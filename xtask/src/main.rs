@@ -8,6 +8,7 @@
 #![forbid(unsafe_code)]
 
 mod build;
+mod checkout;
 mod checks;
 mod chromium;
 mod docs;
@@ -142,6 +143,7 @@ fn main() -> ExitCode {
 }
 
 fn run(command: Option<Command>) -> Outcome {
+    checkout::claim(&process::target(), process::root())?;
     if let Some(Command::Serve { words, .. } | Command::Build { words, .. }) = &command
         && let Some(language) = &words.language
     {

@@ -50,11 +50,15 @@ impl fmt::Display for Failure {
     }
 }
 
-/// The root of the checkout.
+/// The root of the checkout in which Cargo started this program. The program may have been compiled in another one,
+/// because Cargo reuses a target folder that was copied.
 pub(crate) fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .parent()
-        .expect("xtask lies inside the checkout")
+    static PACKAGE: OnceLock<PathBuf> = OnceLock::new();
+    let package = PACKAGE.get_or_init(|| {
+        let folder = env::var_os("CARGO_MANIFEST_DIR");
+        folder.map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from)
+    });
+    package.parent().expect("xtask lies inside the checkout")
 }
 
 /// The page's folder.
