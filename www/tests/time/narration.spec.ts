@@ -161,18 +161,21 @@ test("a recording keeps its own captions under a built-in title, but not the bui
   expect(captionsOf(builtIn.with(0, { say: "An older wording." }))).toEqual([]);
 });
 
-test("more than half of each scenario's captions are those of 0.9.2, so its recordings count as built-in", ({
-  lab,
-}) => {
-  const file = new URL("../../../tests/promises/saved/0.9.2/captions.json", import.meta.url);
-  const saved: Record<string, string[]> = JSON.parse(readFileSync(file, "utf8"));
-  const takenForOwn = Object.entries(saved).filter(([name, captions]) => {
-    lab.open(name);
-    lab.apply({ crash: { replica: 1 } });
-    const recording = lab.simulation.recording();
-    const story = captions.map((say) => ({ say }));
-    lab.open({ ...recording, scenario: { ...recording.scenario, story } }, 1000);
-    return mayNarrateRecording(lab.controller.state);
+// The file of a later version has only the scenarios whose captions were new or had changed.
+for (const version of ["0.9.2", "0.9.3"]) {
+  test(`each scenario keeps more than half of its captions of ${version}, so its recordings count as built-in`, ({
+    lab,
+  }) => {
+    const file = new URL(`../../../tests/promises/saved/${version}/captions.json`, import.meta.url);
+    const saved: Record<string, string[]> = JSON.parse(readFileSync(file, "utf8"));
+    const takenForOwn = Object.entries(saved).filter(([name, captions]) => {
+      lab.open(name);
+      lab.apply({ crash: { replica: 1 } });
+      const recording = lab.simulation.recording();
+      const story = captions.map((say) => ({ say }));
+      lab.open({ ...recording, scenario: { ...recording.scenario, story } }, 1000);
+      return mayNarrateRecording(lab.controller.state);
+    });
+    expect(takenForOwn.map(([name]) => name)).toEqual([]);
   });
-  expect(takenForOwn.map(([name]) => name)).toEqual([]);
-});
+}
