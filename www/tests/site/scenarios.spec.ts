@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import labels from "../../../src/text/en/scenario-labels.json" with { type: "json" };
-import { chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
+import { type Chapter, chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
 import { call, expect, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { openMenu, pickScenario, showTab, use } from "../menus.mjs";
@@ -49,11 +49,13 @@ test("the menu leads with the gallery's figures, and has every successor", ({ la
   const { shipped } = lab.controller.state;
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
   const tags = [...gallery.matchAll(/<raft-cluster scenario="([^"]+)" level="steps"/g)];
-  const offered = chaptersOf(shipped).flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  const chapters = chaptersOf(shipped);
+  const namesIn = ({ scenarios }: Chapter) => scenarios.map(({ name }) => name);
+  const figures = chapters.filter(({ section }) => section === "main").flatMap(namesIn);
+  const offered = chapters.flatMap(namesIn);
   // Each figure is followed by its tag to copy.
-  expect(tags.map(([, name]) => name)).toEqual(
-    offered.slice(0, 19).flatMap((name) => [name, name]),
-  );
+  expect(tags.map(([, name]) => name)).toEqual(figures.flatMap((name) => [name, name]));
+  expect(offered.slice(0, figures.length)).toEqual(figures);
   // “Next scenario” would circle at a name that is offered twice.
   expect(new Set(offered).size).toBe(offered.length);
   expect(offered).toEqual(expect.arrayContaining([...SUCCESSORS.values()]));

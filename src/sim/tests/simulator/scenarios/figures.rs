@@ -1,9 +1,9 @@
-//! Tests the claims of the gallery's captions that no goal can state: votes, next indices, stores and answers.
+//! Tests the claims of the gallery's captions that no goal can state: votes, next indices, messages, stores and answers.
 //! The goals in the root crate's `src/lesson/scenarios` test the others.
 
 use raftarium_raft::kv::Answer;
 use raftarium_raft::{LogIndex, ReplicaId, Term};
-use raftarium_sim::view::ReplicaView;
+use raftarium_sim::view::{Endpoint, MessageKind, ReplicaView};
 
 use super::show::{SECOND, Show, replica};
 
@@ -53,6 +53,42 @@ fn a_tie_gives_each_candidate_two_votes() {
     let show = at_caption("tied-vote", 4);
     let votes = [R1, R2, R3, R4].map(|id| view_of(&show, id).voted_for);
     assert_eq!(votes, [R2, R2, R4, R4].map(Some));
+}
+
+#[test]
+fn a_lost_entry_is_sent_until_every_follower_has_it() {
+    use MessageKind::{AppendEntries, AppendRejected, Heartbeat};
+    const LOST: bool = true;
+    let in_flight = |show: Show| -> Vec<(MessageKind, Endpoint, bool)> {
+        let messages = show.world.messages();
+        messages
+            .map(|message| (message.kind, message.to, message.lost_us.is_some()))
+            .collect()
+    };
+    let at = |caption| at_caption("lost-append", caption);
+    let [r1, r2, r3] = [R1, R2, R3].map(Endpoint::Replica);
+    assert_eq!(
+        in_flight(at(1)),
+        [(AppendEntries, r2, LOST), (AppendEntries, r3, LOST)]
+    );
+    // The gallery says that this heartbeat is empty, unlike that of the paper's Figure 2.
+    let mut show = at(2);
+    show.at(475_000);
+    assert_eq!(
+        in_flight(show),
+        [(Heartbeat, r2, !LOST), (Heartbeat, r3, !LOST)]
+    );
+    assert_eq!(in_flight(at(3)), [(AppendRejected, r1, !LOST); 2]);
+    assert_eq!(
+        in_flight(at(4)),
+        [(AppendEntries, r2, !LOST), (AppendEntries, r3, LOST)]
+    );
+    assert_eq!(answers(&at(6)), [Answer::Written]);
+    assert_eq!(
+        in_flight(at(6)),
+        [(Heartbeat, r2, !LOST), (AppendEntries, r3, !LOST)]
+    );
+    assert_eq!(pairs(&at(7), R3), ["x=1"]);
 }
 
 #[test]
