@@ -77,6 +77,16 @@ pub(super) fn is_noteworthy(decision: &Decision) -> bool {
     )
 }
 
+/// True if a step has answered an `AppendEntries` by its content. A changed rule may do so for an older term.
+pub(super) fn compares_logs(effects: &raft::Effects) -> bool {
+    effects.messages.iter().any(|reply| {
+        matches!(
+            reply.body,
+            raft::Body::AppendAccepted { .. } | raft::Body::AppendRejected { .. }
+        )
+    })
+}
+
 /// True if a replica in this role handles this kind of message when the message is from its own term.
 pub(super) fn listens(role: RoleKind, kind: MessageKind) -> bool {
     match kind {

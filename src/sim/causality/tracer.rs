@@ -8,7 +8,7 @@ use raftarium_raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 
 use super::graph::{Beginning, BeginningReplica, CausalGraph};
 use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
-use super::message::{is_noteworthy, listens, says_something};
+use super::message::{compares_logs, is_noteworthy, listens, says_something};
 use crate::client::ClientFact;
 use crate::network::links::LinkEnds;
 use crate::network::packet::Packet;
@@ -236,9 +236,10 @@ impl Tracer {
         else {
             return;
         };
-        *outcome = if let Some(refusal) = stepped.pending.effects.refused {
+        let effects = &stepped.pending.effects;
+        *outcome = if let Some(refusal) = effects.refused {
             Outcome::Refused(refusal)
-        } else if summary.term < before.term {
+        } else if summary.term < before.term && !compares_logs(effects) {
             Outcome::OlderTerm {
                 current: before.term,
             }

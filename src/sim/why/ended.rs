@@ -40,6 +40,10 @@ pub(super) fn why(graph: &CausalGraph, message: MessageId, world: &World) -> Opt
                 Outcome::Refused(refusal) => {
                     Explanation::new(sentence!(was_refused, to, at, refusal = refusal.text()))
                 }
+                Outcome::OlderTerm { current } if summary.kind.is_rejected_if_old() => {
+                    let term = summary.term;
+                    Explanation::new(sentence!(was_rejected_old, to, at, term, current)).by("§5.1")
+                }
                 Outcome::OlderTerm { current } => {
                     Explanation::new(sentence!(was_old, to, at, term = summary.term, current))
                         .by("§5.1")

@@ -1,5 +1,6 @@
 //! Explains what will happen to a message in flight, and why.
 
+use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     Body as RaftBody, CommitDecision, Decision, Effects, Input, LogIndex, MatchDecision, Message,
     Replica, ReplicaId, Role, VoteDecision, VotePurpose, rules,
@@ -147,9 +148,23 @@ fn outcome(
         return why;
     }
     if term < current {
-        return Explanation::new(sentence!(would_ignore_old, to, term, current)).by("§5.1");
+        let answer = match message.body {
+            RaftBody::AppendEntries { .. } if takes_old_appends(replica) => {
+                sentence!(would_accept_old, to, term)
+            }
+            RaftBody::AppendEntries { .. }
+            | RaftBody::InstallSnapshot { .. }
+            | RaftBody::TimeoutNow => sentence!(would_reject_old, to, term, current),
+            _ => sentence!(would_ignore_old, to, term, current),
+        };
+        return Explanation::new(answer).by("§5.1");
     }
     of_its_kind(replica, message, effects, after)
+}
+
+/// True if a changed rule lets a replica handle an `AppendEntries` from an older term like any other.
+fn takes_old_appends(replica: &Replica) -> bool {
+    replica.flaws().has_variant(Variant::AcceptsOlderTerm) && replica.leadership().is_none()
 }
 
 /// Describes the effects of a message by its kind, for a message that leads to no recorded decision.

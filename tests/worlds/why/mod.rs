@@ -17,7 +17,7 @@ use raftarium::kv::ClientId;
 use raftarium::raft::{Decision, ElectionDecision, LogIndex, ReplicaId};
 use raftarium::sim::action::{Action, MessageId};
 use raftarium::sim::causality::{HappeningId, Outcome, What};
-use raftarium::sim::view::{Endpoint, Status};
+use raftarium::sim::view::{Endpoint, MessageKind, Status};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, Tracing, World};
 
@@ -165,7 +165,7 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
             }
             // A message that reveals a leader also resumes the clients' waiting reads, which get decisions of their own.
             let asks_to_read = all.clone().any(|it| {
-                matches!(&it.what, What::Received { letter, .. } if letter.kind == raftarium::sim::view::MessageKind::ReadIndex)
+                matches!(&it.what, What::Received { letter, .. } if letter.kind == MessageKind::ReadIndex)
             });
             let decided: Vec<Decision> = all
                 .filter_map(|it| match it.what {
@@ -195,10 +195,21 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
     );
 }
 
+/// True for the requests of a leader or a candidate, which get a reply whatever their term.
+fn is_request(kind: MessageKind) -> bool {
+    use MessageKind::{
+        AppendEntries, Heartbeat, InstallSnapshot, RequestPreVote, RequestVote, TimeoutNow,
+    };
+    matches!(
+        kind,
+        RequestVote | RequestPreVote | Heartbeat | AppendEntries | InstallSnapshot | TimeoutNow
+    )
+}
+
 /// The reported fate of a past message equals what its receiver did with it.
 #[test]
 fn what_is_said_to_have_become_of_a_message_has() {
-    let mut seen = [0; 5];
+    let mut seen = [0; 6];
     for seed in seeds(1..13) {
         let recording = life(seed).case.recording;
         let mut timeline = Timeline::follow(recording).expect("it is one");
@@ -218,7 +229,8 @@ fn what_is_said_to_have_become_of_a_message_has() {
             let why = why.expect("it is answered");
             let (says, kind) = match &graph.get(id).expect("it is there").what {
                 What::Lost { .. } => ("It was lost at ", 0),
-                What::Received { outcome, .. } => match outcome {
+                What::Received { outcome, letter } => match outcome {
+                    Outcome::OlderTerm { .. } if is_request(letter.kind) => (" rejected it at ", 5),
                     Outcome::Taken => (" received it at ", 1),
                     Outcome::Refused(_) => (" refused it at ", 2),
                     Outcome::OlderTerm { .. } | Outcome::NotAsked { .. } => (" ignored it at ", 3),
@@ -241,7 +253,7 @@ fn what_is_said_to_have_become_of_a_message_has() {
     }
     // Refused messages are rare: no correct replica sends them.
     assert!(
-        has_few_seeds() || [0, 1, 3, 4].iter().all(|&kind| seen[kind] > 0),
+        has_few_seeds() || [0, 1, 3, 4, 5].iter().all(|&kind| seen[kind] > 0),
         "{seen:?}"
     );
 }

@@ -1,121 +1,212 @@
 /** A step by events gives its replica's decision, and the changes of the variables in the paper's Figure 2. */
 import decisions from "../../../src/text/en/decisions.json" with { type: "json" };
+import happenings from "../../../src/text/en/happenings.json" with { type: "json" };
 import notices from "../../../src/text/en/notices.json" with { type: "json" };
-import type { Simulation } from "../../pkg/raftarium.js";
+import words from "../../../src/text/en/status.json" with { type: "json" };
+import type { MessageKind } from "../../pkg/raftarium.js";
 import { decisionText } from "../../src/base/text/events/decisions.js";
+import { happeningText } from "../../src/base/text/events/happenings.js";
 import { nextEventText } from "../../src/base/text/events/next-event.js";
 import { say } from "../../src/base/text/say.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { tagOf } from "../../src/base/wasm/match.js";
+import { menuVariables } from "../../src/cluster/stage/menu/variable-list.js";
+import { choose, type MenuItem, menuFor } from "../../src/cluster/stage/menu-items.js";
+import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
 import { randomRun } from "../element/random-run.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
-import { seeds } from "../wide.js";
+import { FIRST_SEED, seeds } from "../wide.js";
+import { changesIn, faultsOf, happeningsOf, type Step, takeStep } from "./told-steps.js";
 
-/** Reads Figure 2's variables from the simulator, by keys such as “R1 nextIndex[R2]”. A log is its entries' terms. */
-function realState(world: Simulation): Map<string, string> {
-  const state = new Map<string, string>();
-  for (const { id } of world.view().replicas) {
-    const { view, followers, entries } = world.replica(id, 1000);
-    const set = (name: string, value: unknown) => state.set(`R${id} ${name}`, String(value));
-    set("currentTerm", view.term);
-    set("votedFor", view.voted_for ? `R${view.voted_for}` : "none");
-    const terms = entries.flatMap(({ index, term }) => (index > view.snapshot_index ? term : []));
-    set("log[]", [view.snapshot_index, ...terms]);
-    set("commitIndex", view.commit_index);
-    set("lastApplied", view.last_applied);
-    for (const follower of followers) {
-      set(`nextIndex[R${follower.id}]`, follower.next_index);
-      set(`matchIndex[R${follower.id}]`, follower.match_index);
-    }
-  }
-  return state;
-}
+/** These actions break what Raft assumes of a disk, so a run soon stops after them. */
+const HARMFUL = ["corrupt", "format", "forget_vote", "lose_entries"];
 
-const LOG = String.raw`\d+ entr(?:y|ies)(?: after index \d+)?(?: \(last term \d+\))?`;
-const VALUE = String.raw`${LOG}|R?\d+|none`;
-const REPLICA_OR_CHANGE = new RegExp(
-  String.raw`(R\d+): |(\w+(?:\[\w*\])?) (${VALUE}) → (${VALUE})`,
-  "g",
-);
-
-/** Reads a step's text as a reader does: a change belongs to the replica that was last named before a colon. */
-function toldIn(text: string) {
-  let replica = "";
-  const named = [...text.matchAll(REPLICA_OR_CHANGE)].flatMap(([, label, name, old, value]) => {
-    replica = label ?? replica;
-    return name ? [{ key: `${replica} ${name}`, old, value }] : [];
-  });
-  return { named, counted: Number(/and (\d+) more change/.exec(text)?.[1] ?? 0) };
-}
-
-/** Returns the wordings that are true of a real value. */
-function wordings(key: string, real = "none"): string[] {
-  if (!key.endsWith("log[]")) {
-    return [real];
-  }
-  const [snapshot, ...terms] = real.split(",");
-  const length = `${terms.length} ${terms.length === 1 ? "entry" : "entries"}`;
-  const log = snapshot === "0" ? length : `${length} after index ${snapshot}`;
-  return [log, `${log} (last term ${terms.at(-1)})`];
-}
-
-/** Takes a step, compares its text with the replicas, and returns the names of the variables that it named. */
-function checkStep(lab: Laboratory, step: () => void, where: string): string[] {
-  const before = realState(lab.simulation);
-  step();
-  const after = realState(lab.simulation);
-  const { status } = lab.controller.state;
-  const { named, counted } = toldIn(status);
-  const keys = new Set([...before.keys(), ...after.keys()]);
-  const changed = [...keys].filter((key) => before.get(key) !== after.get(key));
-  const isTrue = named.every(
-    ({ key, old = "", value = "" }) =>
-      changed.includes(key) &&
-      old !== value &&
-      wordings(key, before.get(key)).includes(old) &&
-      wordings(key, after.get(key)).includes(value),
+/** Chooses a random item in the menu of a replica or a message. */
+function actByHand(lab: Laboratory, draw: (limit: number) => number): Step | undefined {
+  lab.drawFrame();
+  const { controller } = lab;
+  const messages = readMessages(lab.simulation.messages(), Infinity);
+  const message = messages[draw(2 * messages.length)];
+  const subject: Subject = message
+    ? { kind: "message", id: message.id }
+    : { kind: "replica", id: 1 + draw(lab.view.replicas.length) };
+  const menu = controller.frame && menuFor(subject, controller.frame, controller.state);
+  const items = (menu?.items ?? []).filter(
+    (item) =>
+      item.refused === undefined &&
+      ("action" in item ? !HARMFUL.includes(tagOf(item.action)) : item.name !== undefined),
   );
-  const isComplete =
-    new Set(named.map(({ key }) => key)).size === Math.min(3, changed.length) &&
-    named.length + counted === changed.length;
-  // An `expect` for each of thousands of steps would be slow.
-  if (!isTrue || !isComplete) {
-    const real = changed.map((key) => `${key}: ${before.get(key)} → ${after.get(key)}`);
-    throw new Error(`${where}: “${status}”, but these changed: ${real.join("; ")}`);
-  }
-  return named.map(({ key }) => key.replace(/^R\d+ |\[.*/g, ""));
+  const item = items[draw(items.length)];
+  return item && takeStep(lab, () => choose(item, subject, controller));
 }
 
-test("in random runs, each change that a step names is real, and each real change is named or counted", {
+test("in random runs, each step and each action by hand tells what has really happened", {
   tag: "@wide",
 }, ({ lab }) => {
   const { controller } = lab;
-  const steps = [
-    () => controller.step(),
-    () => controller.steps.forwards("visible"),
-    () => controller.stepOverTicks(),
-  ];
-  const names = new Set<string>();
-  for (const seed of seeds(8, 1)) {
+  const texts: string[] = [];
+  for (const seed of seeds(12, 1)) {
     // Neighbouring seeds would all draw the same number of replicas.
     const { scenario, moves, draw } = randomRun(seed * 1000);
     const disk = { write_latency: { fixed: { us: draw(2) * 3000 } } };
     lab.open({ ...scenario, disk, snapshots: { every_entries: 2 + draw(6) } }, 140_000);
+    const one = () => takeStep(lab, () => controller.step());
+    const visible = () => takeStep(lab, () => controller.steps.forwards("visible"));
+    const overTicks = () => takeStep(lab, () => controller.stepOverTicks(), true);
+    const steps: Step[] = [];
     for (const [, action] of moves) {
-      for (let count = 0; count < 40; count += 1) {
+      for (let count = 0; count < 50; count += 1) {
         // One replica alone may have nothing but ticks left.
-        const step = steps[scenario.replicas > 1 ? draw(steps.length) : 0] ?? (() => undefined);
-        for (const name of checkStep(lab, step, `Seed ${seed}, event ${lab.simulation.events}`)) {
-          names.add(name);
-        }
+        const running = lab.view.replicas.filter(({ status }) => status === "running");
+        const step = running.length > 1 ? [one, visible, overTicks][draw(3)] : one;
+        steps.push(...[draw(8) === 0 ? actByHand(lab, draw) : step?.()].flatMap((it) => it ?? []));
       }
       controller.attemptQuietly(action);
     }
+    const happenings = happeningsOf(lab.simulation);
+    const wrong = steps.flatMap((step) =>
+      faultsOf(step, happenings).map((fault) => `Event ${step.last}, ${fault}: ${step.text}`),
+    );
+    expect(wrong, `Seed ${seed}`).toEqual([]);
+    texts.push(...steps.map(({ text }) => text));
   }
-  expect([...names]).toEqual(
+  const names = texts.flatMap((text) => changesIn(text).named.map(({ key }) => key));
+  expect([...new Set(names.map((key) => key.replace(/^R\d+ |\[.*/g, "")))]).toEqual(
     expect.arrayContaining(["currentTerm", "votedFor", "log", "commitIndex", "nextIndex"]),
   );
+  // Other seeds need not reach every kind of step.
+  const kinds = [
+    /ran out.* write/,
+    /so it rejects/,
+    /messages leave/,
+    /has lost/,
+    /times out early/,
+  ];
+  expect(kinds.filter((kind) => !FIRST_SEED && !texts.some((text) => kind.test(text)))).toEqual([]);
 });
+
+test("a step over ticks gives a timeout as the cause of the new term, before its own event", ({
+  lab,
+}) => {
+  lab.open("first-election");
+  lab.controller.stepOverTicks();
+  const timeout = say(decisions.election_start_in_full, { term: 1 });
+  expect(lab.controller.state.status).toContain(
+    `R2: ${timeout} currentTerm 0 → 1, votedFor none → R2. R2's disk`,
+  );
+});
+
+/** Chooses the item with this label, as a click in the subject's menu does. Returns the status. */
+function click(lab: Laboratory, subject: Subject, label: string): string {
+  lab.drawFrame();
+  const { controller } = lab;
+  const menu = controller.frame && menuFor(subject, controller.frame, controller.state);
+  const item = menu?.items.find((it) => it.label === label);
+  expect(item, label).toBeDefined();
+  choose(item as MenuItem, subject, controller);
+  lab.drawFrame();
+  return controller.state.status;
+}
+
+function messageTo(lab: Laboratory, replica: number, kind: MessageKind): Subject {
+  const all = readMessages(lab.simulation.messages(), Infinity);
+  return { kind: "message", id: all.find((it) => it.to === replica && it.kind === kind)?.id ?? 0 };
+}
+
+const R1: Subject = { kind: "replica", id: 1 };
+
+function changedIn({ controller }: Laboratory): string[] {
+  return menuVariables(R1, controller.state).flatMap(({ name, follower, old, value }) =>
+    old === undefined || follower ? [] : `${name} ${old} → ${value}`,
+  );
+}
+
+test("“Deliver now” gives the decision and marks the changes, and so does a later step over it", ({
+  lab,
+}) => {
+  lab.open("refused-vote", 571_000);
+  const text = click(lab, messageTo(lab, 1, "request_vote"), "Deliver now");
+  expect(text).toMatch(/^R1: No vote for R2.* currentTerm 2 → 3/);
+  expect(changedIn(lab)).toContain("currentTerm 2 → 3");
+  lab.controller.steps.back();
+  lab.awaitSeek();
+  lab.controller.step();
+  expect(lab.controller.state.status).toBe(text);
+});
+
+test("a crash and a restart name the lost variables, and mark them", ({ lab }) => {
+  const lost = (names: string) => say(words.variables_lost, { replica: "R1", names });
+  const ofLeader = lost("commitIndex, lastApplied, nextIndex[] and matchIndex[]");
+  lab.open("log-repair", 545_000);
+  expect(click(lab, R1, "Crash")).toBe(`R1 crashes. ${ofLeader}`);
+  expect(changedIn(lab)).toEqual(["commitIndex 3 → none", "lastApplied 3 → none"]);
+  expect(click(lab, R1, "Restart")).toContain(
+    `${lost("commitIndex and lastApplied")} R1: commitIndex none → 0`,
+  );
+  lab.open("log-repair", 545_000);
+  expect(click(lab, R1, "Crash and restart")).toContain(
+    `R1 crashes. R1 restarts. ${ofLeader} R1: commitIndex 3 → 0`,
+  );
+});
+
+test("an action is no step while the run plays, while the narrator is on, or in a lesson", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  for (const prepare of [
+    () => controller.play(),
+    () => Object.assign(controller.pace, { speed: 0.1 }),
+    () => Object.assign(controller.narrator, { room: undefined }),
+  ]) {
+    controller.pace.speed = 1;
+    lab.open("log-repair", 545_000);
+    prepare();
+    expect(click(lab, R1, "Crash"), String(prepare)).toBe("");
+  }
+});
+
+test("an action in the past is told as a step, and still says where the old future is", ({
+  lab,
+}) => {
+  lab.controller.hasExplain = true;
+  lab.open("log-repair", 600_000);
+  click(lab, R1, "Freeze");
+  lab.goTo(545_000);
+  expect(click(lab, R1, "Crash")).toMatch(new RegExp(`^R1 crashes.* ${words.new_branch}$`));
+});
+
+for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
+  test(`with ${rules.length} changed rules, a step and “Why?” agree on an old leader's heartbeat`, ({
+    lab,
+  }) => {
+    const actions = [{ at_us: 1_000, do: { time_out: { replica: 1 } } }];
+    lab.open({ replicas: 3, seed: 1, actions, rules }, 100_000);
+    while (!readMessages(lab.simulation.messages(), 9).some(({ kind }) => kind === "heartbeat")) {
+      lab.controller.step();
+    }
+    const [old, other] = [messageTo(lab, 2, "heartbeat"), messageTo(lab, 3, "heartbeat")];
+    const question = { message: { message: "id" in old ? old.id : 0 } };
+    for (const replica of [2, 3]) {
+      lab.apply({ time_out: { replica } });
+    }
+    // A delivery by hand passes a cut.
+    lab.apply({ cut: { from: 1, to: 3 } });
+    const rejection = (replica: string) => say(happenings.message_outdated, { replica, term: 2 });
+    expect(click(lab, other, "Deliver now")).toContain(rejection("R3"));
+
+    const rejects = rules.length === 0;
+    const foretold = lab.simulation.why(question)?.answer;
+    expect(foretold).toContain(rejects ? "would reject it" : "would not reject it");
+    expect(click(lab, old, "Deliver now").includes(rejection("R2"))).toBe(rejects);
+    const receipt = happeningsOf(lab.simulation)
+      .get(lab.simulation.events)
+      ?.find(({ what }) => "received" in what);
+    expect(receipt && happeningText(receipt).includes("rejects it")).toBe(rejects);
+    expect(lab.simulation.why(question)?.answer).toContain(rejects ? "rejected it" : "received it");
+  });
+}
 
 /** Steps by single events, and returns the texts of those that changed a variable or made a decision. */
 function textsUntil(lab: Laboratory, us: number): string[] {

@@ -12,11 +12,13 @@ export interface Variable {
   readonly value: string;
   /** The earlier value, if it differs. */
   readonly old?: string;
+  /** True if the replica had the variable earlier, but no longer has it. */
+  readonly isGone?: boolean;
 }
 
 /**
  * Returns the variables of every server, and those of a leader. Each has its old value if that differs in `before`.
- * A leader's variables are “none” before its election and after it has stepped down.
+ * A leader's variables are “none” before its election and after it has stepped down, and so are those that a crash has lost.
  */
 export function variablesOf(replica: ReplicaDetail, before = replica): Variable[] {
   // The length does not show that entries were replaced by as many others.
@@ -24,12 +26,10 @@ export function variablesOf(replica: ReplicaDetail, before = replica): Variable[
   const isReplaced = isAsLong && lastTerm(replica.view) !== lastTerm(before.view);
   const current = valuesOf(replica, isReplaced);
   const earlier = valuesOf(before, isReplaced);
-  // A crashed replica has only its persistent variables, so the others have nothing to be compared with.
-  const hasCrash = [replica, before].some(({ view }) => view.status === "crashed");
-  return [...(hasCrash ? current : new Map([...current, ...earlier]))].map(([key, variable]) => {
+  return [...new Map([...current, ...earlier])].map(([key, variable]) => {
     const value = current.get(key)?.value ?? words.none;
-    const old = earlier.get(key)?.value ?? (hasCrash ? value : words.none);
-    return { ...variable, value, ...(old === value ? {} : { old }) };
+    const old = earlier.get(key)?.value ?? words.none;
+    return { ...variable, value, ...(old === value ? {} : { old, isGone: !current.has(key) }) };
   });
 }
 

@@ -18,6 +18,7 @@ import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
+import type { Controller } from "../../model/core/controller.js";
 import { isBusy } from "../../model/core/requests.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
@@ -71,6 +72,22 @@ export function menuFor(
   return (
     menu && { ...menu, items: menu.items.map((item) => ({ ...item, refused: refused(item) })) }
   );
+}
+
+/** Performs the item that the user has chosen in a subject's menu. */
+export function choose(item: MenuItem, subject: Subject, controller: Controller): void {
+  controller.steps.byHand(() => {
+    if ("command" in item) {
+      item.command.run(controller, subject);
+    } else if (controller.attempt(item.action)) {
+      if (item.reverse) {
+        controller.attempt(item.reverse);
+      }
+      if ("partition" in item.action) {
+        controller.select([]);
+      }
+    }
+  });
 }
 
 function wholeMenu(

@@ -1,13 +1,21 @@
 /** Describes the next event in a sentence, for a user who steps through events. */
 import words from "../../../../../src/text/en/happenings.json" with { type: "json" };
 import timeline from "../../../../../src/text/en/timeline.json" with { type: "json" };
-import type { Action, LossCause, Simulation, View } from "../../../../pkg/raftarium.js";
+import type {
+  Action,
+  LinkView,
+  LossCause,
+  ReplicaView,
+  Simulation,
+  View,
+} from "../../../../pkg/raftarium.js";
 import { Due } from "../../../../pkg/raftarium.js";
 import { findMessage, type InFlight } from "../../wasm/in-flight.js";
+import { acceptsOlderTerm, type Rules } from "../../wasm/rules.js";
 import { actionText } from "../actions.js";
-import { messageText } from "../messages.js";
+import { isRejectedIfOld, messageText } from "../messages.js";
 import { replicaName, sentence } from "../names.js";
-import { say } from "../say.js";
+import { joined, say } from "../say.js";
 import { lossCauses } from "./notices.js";
 
 export function nextEventText(simulation: Simulation): string {
@@ -33,26 +41,46 @@ export function nextEventText(simulation: Simulation): string {
 }
 
 /** Describes a message at the end of its link. The obstacles are checked in the simulator's order. */
-function deliveryText(inFlight: InFlight, { cuts, clogs, replicas, clients }: View): string {
-  const { from, to } = inFlight;
+function deliveryText(inFlight: InFlight, view: View): string {
+  const isItsLink = ({ from, to }: LinkView) => from === inFlight.from && to === inFlight.to;
+  if (view.cuts.some(isItsLink)) {
+    return lossText(inFlight, "cut");
+  }
+  return view.clogs.some(isItsLink)
+    ? say(words.message_waits_in_clog, { message: messageText(inFlight) })
+    : arrivalText(inFlight, view);
+}
+
+/** Describes a message that has passed its link. The view may be from just before or just after the arrival. */
+export function arrivalText(inFlight: InFlight, { replicas, clients, rules }: View): string {
   const message = messageText(inFlight);
-  const lost = (cause: LossCause) =>
-    say(words.message_lost_because, { message, cause: lossCauses()[cause] });
-  const isItsLink = (link: { from: number; to: number }) => link.from === from && link.to === to;
-  const status = replicas.find(({ id }) => id === to)?.status;
-  if (cuts.some(isItsLink)) {
-    return lost("cut");
+  const receiver = replicas.find(({ id }) => id === inFlight.to);
+  if (receiver?.status === "crashed") {
+    return lossText(inFlight, "dead");
   }
-  if (clogs.some(isItsLink)) {
-    return say(words.message_waits_in_clog, { message });
+  if (receiver?.status === "paused") {
+    return say(words.message_waits, { message });
   }
-  if (status === "crashed") {
-    return lost("dead");
+  if (clients.some(({ id, away }) => id === -inFlight.to && away)) {
+    return lossText(inFlight, "away");
   }
-  if (clients.some(({ id, away }) => id === -to && away)) {
-    return lost("away");
-  }
-  return say(status === "paused" ? words.message_waits : words.message_arrives, { message });
+  const rejection =
+    receiver &&
+    rejectsForItsTerm(receiver, inFlight, rules) &&
+    say(words.message_outdated, { replica: replicaName(receiver.id), term: receiver.term });
+  return joined("sentences", [say(words.message_arrives, { message }), rejection]);
+}
+
+/** True if a replica rejects a request from an earlier term. The core records that decision only for votes. */
+function rejectsForItsTerm(receiver: ReplicaView, { kind, term }: InFlight, rules: Rules): boolean {
+  const isAppend = kind === "heartbeat" || kind === "append_entries";
+  const isExempt = isAppend && receiver.role !== "leader" && acceptsOlderTerm(rules, receiver.id);
+  return isRejectedIfOld(kind) && term < receiver.term && !isExempt;
+}
+
+function lossText(inFlight: InFlight, cause: LossCause): string {
+  const message = messageText(inFlight);
+  return say(words.message_lost_because, { message, cause: lossCauses()[cause] });
 }
 
 /** Describes a due action that the simulator or the scenario has scheduled. */

@@ -7,7 +7,7 @@ import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
 import { clusterRoot } from "../../ui/cluster-root.js";
 import { hasModifier, shortcutKey } from "../../ui/keys.js";
-import { type MenuItem, menuFor } from "../menu-items.js";
+import { choose, type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
 import type { Surroundings } from "./placing.js";
@@ -151,16 +151,7 @@ export class StageMenu {
 
   #choose(item: MenuItem, subject: Subject): void {
     const { controller } = this.#host;
-    if ("command" in item) {
-      item.command.run(controller, subject);
-    } else if (controller.attempt(item.action)) {
-      if (item.reverse) {
-        controller.attempt(item.reverse);
-      }
-      if ("partition" in item.action) {
-        controller.select([]);
-      }
-    }
+    choose(item, subject, controller);
     this.#close(subject);
     // The selection's ring and its question would cover the consequences. An open inspector keeps its subject.
     if (this.#host.explains && controller.state.panel === "closed") {

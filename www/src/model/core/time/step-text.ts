@@ -1,15 +1,24 @@
 /** Makes the status line's text for a step by events: the event or its decision, and the variables that changed. */
 import language from "../../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
-import type { Decision, Notice, ReplicaDetail, TraceEvent } from "../../../../pkg/raftarium.js";
+import type {
+  Action,
+  Decision,
+  Notice,
+  ReplicaDetail,
+  TraceEvent,
+} from "../../../../pkg/raftarium.js";
 import { decisionText, isBroken } from "../../../base/text/events/decisions.js";
-import { withNotices } from "../../../base/text/events/journal.js";
+import { actionIn, withNotices } from "../../../base/text/events/journal.js";
+import { arrivalText } from "../../../base/text/events/next-event.js";
 import { noticeText, noticeWeight } from "../../../base/text/events/notices.js";
-import { labelled, replicaName } from "../../../base/text/names.js";
+import { messageText } from "../../../base/text/messages.js";
+import { labelled, listed, replicaName } from "../../../base/text/names.js";
 import { counted, joined, say } from "../../../base/text/say.js";
 import { type Variable, variableName, variablesOf } from "../../../base/text/variables.js";
+import { findMessage, readMessages } from "../../../base/wasm/in-flight.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
-import { comparesLengths } from "../../../base/wasm/rules.js";
+import { comparesLengths, type Rules } from "../../../base/wasm/rules.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 /** A step names this many changes, and counts the others. */
@@ -26,10 +35,27 @@ const REPEATS: Partial<Record<Tag<TraceEvent>, Tag<Decision>>> = {
   membership_asked: "change",
 };
 
+/** The variables that Figure 2 calls volatile, on all servers and on leaders. */
+const VOLATILE = ["commitIndex", "lastApplied"];
+const VOLATILE_ON_LEADERS = ["nextIndex[]", "matchIndex[]"];
+
 /** The sentence for the event that was scheduled, and the notices of the event that occurred. */
 export interface SteppedEvent {
   readonly due: string;
   readonly notices: readonly Notice[];
+}
+
+/** The replicas, and the messages in flight, before an event. */
+export interface Before {
+  readonly replicas: readonly ReplicaDetail[];
+  readonly messages: Float64Array;
+}
+
+/** The new decisions of one replica, and its changed variables. */
+interface Difference {
+  readonly id: number;
+  readonly decisions: readonly Decision[];
+  readonly changes: readonly Variable[];
 }
 
 /** Returns the state of every replica, for a comparison after the step. */
@@ -38,61 +64,136 @@ export function readReplicas(run: RunningWorld): ReplicaDetail[] {
 }
 
 /** Describes an event and its first notable effect. */
-export function eventText(run: RunningWorld, event: SteppedEvent): string {
-  const effect = effectsOf(event)[0];
-  return joined("sentences", [actionOf(run, event) ?? event.due, effect && noticeText(effect)]);
+export function eventText(run: RunningWorld, { due, notices }: SteppedEvent): string {
+  const effect = effectsIn(notices)[0];
+  return joined("sentences", [actionsText(run, notices) || due, effect && noticeText(effect)]);
 }
 
-/** Describes the step that has just ended with `event`. The replicas were as in `before` when it began. */
+/** Describes the event that has just ended a step, or the actions that the user has just applied. */
 export function stepText(
   run: RunningWorld,
-  event: SteppedEvent,
-  before: readonly ReplicaDetail[],
+  { due, notices }: SteppedEvent,
+  before: Before,
 ): string {
-  const { now_us: nowUs, rules } = run.call("view");
-  const replicas = readReplicas(run).map((replica, at) => ({
+  const view = run.call("view");
+  const replicas = differences(before.replicas, readReplicas(run), view.now_us);
+  const decider = replicas.find(({ decisions }) => decisions.length > 0);
+  const first = decider?.decisions.find((decision) => !isBroken(decision));
+  const reason = decider && reasonText(decider, view.rules);
+
+  // A message that is delivered by hand passes any cut or clog. A direct put is told as one action.
+  const [action, ...further] = notices.flatMap((notice) => actionIn(notice) ?? []);
+  const isDelivery = action && "deliver" in action && further.length === 0;
+  const delivered =
+    isDelivery && !notices.some((notice) => "put" in notice)
+      ? findMessage(before.messages, action.deliver.message)
+      : undefined;
+  // No decision says what the user or the scenario has done.
+  const actions = !delivered && actionsText(run, notices);
+  const event = delivered ? arrivalText(delivered, view) : due;
+  const cause = actions || (!first && event);
+  // The length of `log[]` does not show that entries were deleted.
+  const effects = effectsIn(notices)
+    .filter(({ what }, at) => at === 0 || "log_truncated" in what)
+    .filter(({ what }) => !first || REPEATS[tagOf(what)] !== tagOf(first))
+    .map(noticeText);
+
+  const wiped = before.replicas.find((replica) => wipesMemory(action, replica.view.id));
+  const changed = (decider ? [decider, ...replicas.filter((it) => it !== decider)] : replicas).map(
+    ({ id, changes }) => ({
+      id,
+      changes: id === wiped?.view.id ? changes.filter(({ isGone }) => !isGone) : changes,
+    }),
+  );
+  const changes = changesText(changed, effects.length === 0 && !wiped ? decider?.id : undefined);
+  const outcome = joined("sentences", [reason, ...effects, wiped && lossText(wiped), changes]);
+  return joined("sentences", [cause, outcome || sentText(before.messages, run.call("messages"))]);
+}
+
+/**
+ * Describes the clock ticks that a step has passed since `sinceUs`, if they have done more than routine work.
+ * Their changes are told apart from the step's last event, which has not caused them.
+ */
+export function ticksText(
+  before: readonly ReplicaDetail[],
+  after: readonly ReplicaDetail[],
+  sinceUs: number,
+): string {
+  const isRoutine = (it: Decision) => "quorum" in it && it.quorum.decision === "kept";
+  const replicas = differences(before, after, sinceUs).map((replica) => ({
+    ...replica,
+    decisions: replica.decisions.filter((decision) => !isRoutine(decision)),
+  }));
+  const deciders = replicas.filter(({ decisions }) => decisions.length > 0).slice(0, NAMED_MAX);
+  const others = replicas.filter((replica) => !deciders.includes(replica));
+  const changes = changesText([...deciders, ...others], deciders.at(-1)?.id);
+  const reasons = joined(
+    "sentences",
+    deciders.map((decider) => reasonText(decider)),
+  );
+  return joined("sentences", [reasons || (changes && words.clocks_tick), changes]);
+}
+
+function differences(
+  before: readonly ReplicaDetail[],
+  after: readonly ReplicaDetail[],
+  sinceUs: number,
+): Difference[] {
+  const recent = (replica: ReplicaDetail | undefined) =>
+    (replica?.decisions ?? []).flatMap(({ at_us, decision }) =>
+      at_us >= sinceUs ? [decision] : [],
+    );
+  return after.map((replica, at) => ({
     id: replica.view.id,
-    decisions: decisionsAt(replica, nowUs).slice(decisionsAt(before[at], nowUs).length),
+    decisions: recent(replica).slice(recent(before[at]).length),
     changes: variablesOf(replica, before[at]).filter(({ old }) => old !== undefined),
   }));
-  const decider = replicas.find(({ decisions }) => decisions.length > 0);
-  const { id = 0, decisions = [] } = decider ?? {};
+}
 
-  // A step may settle many reads at once, so only the first decision is given, and the first broken rule.
-  const first = decisions.find((decision) => !isBroken(decision));
+/** Gives only a replica's first decision, and the first broken rule, because a step may settle many reads at once. */
+function reasonText({ id, decisions }: Difference, rules?: Rules): string {
+  const given = [decisions.find((decision) => !isBroken(decision)), decisions.find(isBroken)];
   const reasons = decisions.flatMap((decision, at) =>
-    decision === first || decision === decisions.find(isBroken)
+    given.includes(decision)
       ? decisionText(decision, decisions[at + 1], comparesLengths(rules, id))
       : [],
   );
-  const reason = decider && labelled(replicaName(id), joined("sentences", reasons));
-  // No decision says what the user or the scenario has done.
-  const cause = actionOf(run, event) ?? (first ? undefined : event.due);
-  // The length of `log[]` does not show that entries were deleted.
-  const effects = effectsOf(event)
-    .filter(({ what }, at) => at === 0 || "log_truncated" in what)
-    .filter(({ what }) => !first || REPEATS[tagOf(what)] !== tagOf(first));
-
-  // A step over ticks may have changed several replicas.
-  const changed = decider ? [decider, ...replicas.filter((it) => it !== decider)] : replicas;
-  const changes = changesText(changed, effects.length === 0 ? decider?.id : undefined);
-  return joined("sentences", [cause, reason, ...effects.map(noticeText), changes]);
+  return labelled(replicaName(id), joined("sentences", reasons));
 }
 
-/** Returns the sentence for an action, which was not scheduled if it came from outside. */
-function actionOf(run: RunningWorld, { notices }: SteppedEvent): string | undefined {
-  const done = notices.filter(({ what }) => "done" in what);
-  return withNotices([], done, run.scenario.timing?.tick_us)[0]?.text;
-}
-
-function effectsOf({ notices }: SteppedEvent): Notice[] {
-  return notices.filter((notice) => !("done" in notice.what) && noticeWeight(notice) > 0);
-}
-
-function decisionsAt(replica: ReplicaDetail | undefined, us: number): Decision[] {
-  return (replica?.decisions ?? []).flatMap(({ at_us, decision }) =>
-    at_us === us ? [decision] : [],
+/** Returns the sentences for the actions that came from outside, and were not scheduled. */
+function actionsText(run: RunningWorld, notices: readonly Notice[]): string {
+  const lines = withNotices([], notices.filter(actionIn), run.scenario.timing?.tick_us);
+  return joined(
+    "sentences",
+    lines.map(({ text }) => text),
   );
+}
+
+function effectsIn(notices: readonly Notice[]): Notice[] {
+  return notices.filter((notice) => !actionIn(notice) && noticeWeight(notice) > 0);
+}
+
+/** True if an action crashes or restarts this replica. */
+function wipesMemory(action: Action | undefined, id: number): boolean {
+  if (action && "crash" in action) {
+    return action.crash.replica === id;
+  }
+  return action !== undefined && "restart" in action && action.restart.replica === id;
+}
+
+/** Names the variables that a crash has taken from a replica. */
+function lossText({ view, followers }: ReplicaDetail): string {
+  const names = followers.length > 0 ? [...VOLATILE, ...VOLATILE_ON_LEADERS] : VOLATILE;
+  return say(words.variables_lost, { replica: replicaName(view.id), names: listed(names) });
+}
+
+/** Names the first message that has been sent, and counts all. The network's duplicates are left out. */
+function sentText(before: Float64Array, after: Float64Array): string | undefined {
+  const known = new Set(readMessages(before, Infinity).map(({ id }) => id));
+  const sent = readMessages(after, Infinity).filter((it) => !known.has(it.id) && !it.duplicate);
+  const sentence = sent.length > 1 ? words.messages_leave : words.message_leaves;
+  return sent[0] && say(sentence, { count: sent.length, message: messageText(sent[0]) });
 }
 
 /** Lists the changes of each replica after its name, unless the previous sentence has `named` that replica. */

@@ -5,13 +5,14 @@ import { Due, type Notice } from "../../../../pkg/raftarium.js";
 import { joinPuts } from "../../../base/text/events/direct-puts.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { nextEventText } from "../../../base/text/events/next-event.js";
+import { joined } from "../../../base/text/say.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
-import { eventText, readReplicas, stepText } from "./step-text.js";
+import { eventText, readReplicas, stepText, ticksText } from "./step-text.js";
 
 /** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
 const TICKS_MAX = 100_000;
@@ -68,22 +69,54 @@ export class Steps {
     actions.withWorld((run) => {
       const beforeStep = readReplicas(run);
       store.set({ beforeStep });
+      const startUs = run.now.at_us;
       for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
         const due = run.enter(nextEventText);
+        const endsTicks =
+          to === "no_tick" && run.enter((world) => world.nextDue(Infinity)) !== Due.Tick;
+        const replicas = endsTicks ? readReplicas(run) : beforeStep;
+        const messages = run.call("messages");
         const wasVisible = to === "visible" && watchNext(store.state, run);
-        const kind = live.loop?.step();
-        if (kind === Due.None) {
+        if (live.loop?.step() === Due.None) {
           status.show(due);
           return;
         }
-        if (wasVisible ? wasVisible() : kind !== Due.Tick || to === "event") {
+        if (wasVisible ? wasVisible() : endsTicks || to === "event") {
           const notices = noticesOf(run, run.now.events);
-          status.show(stepText(run, { due, notices }, beforeStep), "step_forwards");
+          const text = joined("sentences", [
+            endsTicks && ticksText(beforeStep, replicas, startUs),
+            stepText(run, { due, notices }, { replicas, messages }),
+          ]);
+          status.show(text, "step_forwards");
           return;
         }
       }
       status.show(failures.only_ticks_left);
     });
+  }
+
+  /** Lets `act` apply the user's actions. If the run is paused and its steps move by events, tells them as a step. */
+  byHand(act: () => void): void {
+    const { store, live, status, actions, narrator } = this.#uses;
+    const isTold = () =>
+      !store.state.playing && narrator.room?.line === "reserved" && !narrator.isOn;
+    const run = isTold() && actions.finishSeek() ? live.run : undefined;
+    const start = run?.look((world) => ({
+      events: world.events,
+      replicas: readReplicas(run),
+      messages: world.messages(),
+    }));
+    act();
+    // A host's listener may have played the run, or opened another.
+    if (run && start && run === live.run && run.now.events > start.events && isTold()) {
+      actions.withWorld(() => {
+        const notices = noticesOf(run, run.now.events, start.events + 1);
+        store.set({ beforeStep: start.replicas });
+        // An action clears the line, so any text there is a remark on that action.
+        const texts = [stepText(run, { due: "", notices }, start), store.state.status];
+        status.show(joined("sentences", texts), "step_forwards");
+      });
+    }
   }
 
   /** Goes back one event. */
@@ -170,7 +203,8 @@ function watchNext(state: State, run: RunningWorld): () => boolean {
   const isOffStage = arriving && arriving.to < 0 && !isDrawn(run, -arriving.to);
   const isQuiet = !due || "tick" in due || ("persist" in due && state.stageMode !== "disk");
   return () => {
-    const [notice] = run.call("journal", 1);
+    // The journal may begin with an older notice, even with this limit.
+    const notice = run.call("journal", 1).at(-1);
     const what = notice?.event === run.now.events ? notice.what : undefined;
     if (what && "done" in what) {
       const { action } = what.done;
@@ -185,7 +219,8 @@ function isDrawn(run: RunningWorld, client: number): boolean {
   return client <= PERSON + (run.call("view").workload.clients ?? 0);
 }
 
-function noticesOf(run: RunningWorld, events: number): Notice[] {
-  const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= events);
-  return joinPuts(past, actionIn).filter(({ event }) => event === events);
+/** Returns the notices of the events from `first` to `last`. */
+function noticesOf(run: RunningWorld, last: number, first = last): Notice[] {
+  const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= last);
+  return joinPuts(past, actionIn).filter(({ event }) => event >= first);
 }
