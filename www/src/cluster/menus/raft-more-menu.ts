@@ -39,7 +39,7 @@ export class RaftMoreMenu extends Part {
     "stageMode",
     "logs",
     "speed",
-    "hasHostSpeed",
+    "isNarratorOff",
     "hasUnseenStart",
     "sharedRun",
   ] as const;

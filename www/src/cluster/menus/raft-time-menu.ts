@@ -70,7 +70,7 @@ export const TIME_FIELDS = [
   "markKind",
   "speed",
   "slipping",
-  "hasHostSpeed",
+  "isNarratorOff",
 ] as const;
 
 export class RaftTimeMenu extends Part {

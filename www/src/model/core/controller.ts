@@ -168,7 +168,7 @@ export class Controller extends Store {
     this.pace.speed = speed;
     // The user's own controls set the pace's speed directly.
     if (speed > 0) {
-      this.set({ hasHostSpeed: true });
+      this.set({ isNarratorOff: true });
     }
   }
 

@@ -135,8 +135,8 @@ export interface State extends TimeState, OldFields {
   readonly showsPoster?: boolean;
   /** The text of the live region. @internal */
   readonly spoken?: string | undefined;
-  /** True if the host has set a speed, which turns this element's waits off. @internal */
-  readonly hasHostSpeed?: boolean;
+  /** True if a host's speed or the help has turned this element's narrator off, until the reader uses the switch. @internal */
+  readonly isNarratorOff?: boolean;
   /** The facts that the narrator has shown on this branch, oldest first. @internal */
   readonly told?: readonly Told[] | undefined;
   readonly playing: boolean;
