@@ -28,8 +28,8 @@ export const MENUS = {
   Tools: ["Partition the network", "Heal all links", "Search", "Properties", "Settings"],
   "Time:": [
     ...SUBMENUS["Go to an event"],
-    "One event",
     "Next event, skipping clock ticks",
+    "One event",
     "Zoom in",
     "Zoom out",
     "The whole run",

@@ -8,6 +8,7 @@ import {
   choose,
   expect,
   leadersIn,
+  openAsVisitor,
   openPage,
   speedUp,
   storesOf,
@@ -109,4 +110,20 @@ test("the focus goes to what a line opens", async ({ sharedPage: page }) => {
     await how(cluster, `${words.names[name]} ${words.by_hand[name]}`);
     await expect(cluster.locator(`raft-${part}:focus-within`)).toBeVisible();
   }
+});
+
+test("the paper's variables open at the leader, and the narrator is back at the next visit", async ({
+  page,
+}) => {
+  const cluster = await openAsVisitor(page);
+  const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
+  await expect(narrator).toBeChecked();
+  await how(cluster, words.names.variables);
+  const menu = cluster.locator("raft-action-menu");
+  await expect(menu.getByRole("group", { name: "Variables" })).toBeFocused();
+  await expect(menu).toContainText("nextIndex");
+  await expect(cluster.locator("p.status")).toHaveText(words.variables);
+  await expect(narrator).not.toBeChecked();
+  await page.reload();
+  await expect(narrator).toBeChecked();
 });

@@ -1,16 +1,19 @@
 /** The page “Variables” of a menu on the stage, while the reader steps. */
 import type { Locator, Page } from "@playwright/test";
+import how from "../../../src/text/en/how.json" with { type: "json" };
 import words from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { menuVariables, variableList } from "../../src/cluster/stage/menu/variable-list.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
+import { perform } from "../../src/model/core/demonstrations.js";
+import { TRACKED_MAX } from "../../src/model/core/world/detail-cache.js";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
 import { choose, clickOnStage, expect, goTo, replica, view } from "../cluster.js";
 import { host } from "../element/host-page.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { boxOf, overlap } from "../looks.js";
-import { use } from "../menus.mjs";
+import { openMenu } from "../menus.mjs";
 import { textIn, textsIn } from "../rendered.js";
 
 function listOf(lab: Laboratory, id: number) {
@@ -67,6 +70,53 @@ test("a step by sentences marks its changes too", ({ lab }) => {
   expect(marks).toContain("R2:4 → 2");
 });
 
+test("a large cluster lists only those of a leader's followers whose values have changed", ({
+  lab,
+}) => {
+  const followersAfterAnAnswer = (replicas: number) => {
+    lab.open({ replicas, seed: 1, actions: [{ at_us: 1_000, do: { time_out: { replica: 1 } } }] });
+    while (!lab.simulation.replica(1, 0).followers.some(({ match_index }) => match_index > 0)) {
+      lab.controller.stepOverTicks();
+    }
+    lab.drawFrame();
+    const all = menuVariables({ kind: "replica", id: 1 }, lab.controller.state);
+    expect(all.filter(({ follower }) => !follower)).toHaveLength(5);
+    return all.filter(({ name }) => name === "matchIndex");
+  };
+  expect(followersAfterAnAnswer(TRACKED_MAX)).toHaveLength(TRACKED_MAX - 1);
+  expect(followersAfterAnAnswer(TRACKED_MAX + 1)).toMatchObject([{ old: "0", value: "1" }]);
+});
+
+test("the help's task turns the narrator off, and its steps show nextIndex fall and rise", async ({
+  lab,
+}) => {
+  const { controller } = lab;
+  controller.pace.speed = 0.1;
+  perform("variables", controller);
+  lab.drawFrame();
+  await Promise.resolve();
+  expect(controller.state).toMatchObject({ playing: false, status: how.variables });
+  const marks = [];
+  for (let press = 0; press < 12; press += 1) {
+    COMMANDS.stepForward.run(controller);
+    const { opened } = controller.state;
+    const all = opened ? menuVariables(opened, controller.state) : [];
+    marks.push(...all.filter((it) => it.name === "nextIndex" && it.follower === "R2" && it.old));
+  }
+  expect(marks.map(({ old, value }) => [old, value])).toEqual([
+    ["4", "2"],
+    ["2", "5"],
+  ]);
+});
+
+test("the reply to an old leader blames the request's term, and not its own", ({ lab }) => {
+  lab.open("log-repair", 470_000);
+  const messages = readMessages(lab.simulation.messages(), Infinity);
+  const reply = messages.find(({ kind }) => kind === "append_rejected");
+  const list = menuVariables({ kind: "message", id: reply?.id ?? 0 }, lab.controller.state);
+  expect(textIn(variableList(list))).toMatch(/^term 2 success false: the request's term/);
+});
+
 test("a message's variables are its arguments from Figure 2", ({ lab }) => {
   lab.open("log-repair", 545_000);
   const [append] = readMessages(lab.simulation.messages(), Infinity).filter(({ to }) => to === 2);
@@ -104,7 +154,11 @@ for (const width of [750, 360]) {
       }
       expect(await status.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
     }
-    await use(cluster, "One event");
+    const list = await openMenu(cluster, "Time:");
+    await expect(list.locator("kbd")).toHaveCount(0);
+    await list.getByRole("button", { name: "Next event, skipping clock ticks" }).click();
+    await view(cluster);
+    expect((await list.isVisible()) && overlap(await boxOf(list), await boxOf(status))).toBe(false);
     await button(cluster, "Play").click();
     await expect(menu.locator("mark")).toHaveCount(0);
     await expect(menu).toContainText("commitIndex");

@@ -18,7 +18,7 @@ import { WINDOW } from "../ui/styles/widths.css.js";
 
 const DEMONSTRATIONS = {
   faults: ["crash", "cut", "drop", "two_leaders", "lose", "repair"],
-  explore: ["write", "back", "branch", "why", "diagram", "link"],
+  explore: ["variables", "write", "back", "branch", "why", "diagram", "link"],
   analyse: ["search", "clients", "plots", "rules", "flaws", "comparison"],
 } as const satisfies Record<string, readonly DemonstrationName[]>;
 type DemonstrationTopic = keyof typeof DEMONSTRATIONS;

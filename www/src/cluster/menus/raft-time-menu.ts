@@ -139,7 +139,7 @@ export class RaftTimeMenu extends Part {
   }
 }
 
-/** Renders the switch “Slow down and explain each step”, if the element has a line for the sentences. */
+/** Renders the switch “Narrate, and slow down”, if the element has a line for the sentences. */
 export function narratorSwitch(controller: Controller) {
   const isSlow = isSlowMotion(controller.speed);
   const choose = ({ target }: Event) => {
@@ -176,10 +176,12 @@ export function speedLine(controller: Controller) {
 
 export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
+  const step = (command: Command) =>
+    commandLine(command, controller, { repeats: true, writesStatus: true });
   const events = count(clockFrame(controller.state)?.view.events ?? 0);
   const marks = (Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind));
   return html`${submenu(words.jump, marks)}
-    ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}
+    ${[COMMANDS.stepOverTicks, COMMANDS.step].map(step)}
     <hr />
     ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}
     <hr />

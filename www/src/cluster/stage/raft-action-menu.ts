@@ -32,6 +32,7 @@ export class RaftActionMenu extends LitElement {
   static override properties = {
     menu: { attribute: false },
     variables: { attribute: false },
+    opensAtVariables: { attribute: false },
     openers: { attribute: false },
     around: { attribute: false },
     choose: { attribute: false },
@@ -43,6 +44,7 @@ export class RaftActionMenu extends LitElement {
   static override styles = [shared, actionMenuStyle];
   declare menu: Menu;
   declare variables: readonly Variable[];
+  declare opensAtVariables: boolean | undefined;
   declare openers: readonly Opener[];
   declare around: Surroundings;
   declare choose: (item: MenuItem) => void;
@@ -71,6 +73,9 @@ export class RaftActionMenu extends LitElement {
 
   override willUpdate(): void {
     this.#hadFocus = !this.hasUpdated || this.matches(":focus-within");
+    if (!this.hasUpdated && this.opensAtVariables) {
+      this.page = VARIABLES;
+    }
   }
 
   override updated(changed: Map<string, unknown>): void {

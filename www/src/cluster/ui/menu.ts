@@ -72,13 +72,15 @@ export interface LineOptions {
   readonly disabled?: boolean;
   /** True if the menu stays open, because the line is often used several times in a row. */
   readonly repeats?: boolean;
+  /** True if the result appears in the status line. A menu that covers that line then closes, despite `repeats`. */
+  readonly writesStatus?: boolean;
 }
 
 /** Returns a line of a menu. */
 export function menuLine(name: string, run: () => void, options: LineOptions = {}) {
-  const { about, key, chosen, disabled = false, repeats = false } = options;
+  const { about, key, chosen, disabled = false, repeats = false, writesStatus = false } = options;
   const click = ({ currentTarget }: Event) => {
-    if (!repeats) {
+    if (!repeats || (writesStatus && coversStatus(currentTarget as Element))) {
       closeMenuAround(currentTarget as Element);
     }
     if (!disabled) {
@@ -109,11 +111,21 @@ export function closeMenuAround(line: Element): void {
   );
 }
 
-/** Returns the line for a command, with the command's name and shortcut. */
+/** True if the menu of which the element is a line lies over the cluster's status line. */
+function coversStatus(line: Element): boolean {
+  const list = line.closest(".menu")?.getBoundingClientRect();
+  const row = clusterRoot(line)?.querySelector(".line")?.getBoundingClientRect();
+  return Boolean(list && row && list.top < row.bottom && row.top < list.bottom);
+}
+
+/**
+ * Returns the line for a command, with the command's name. Only our own site also shows the shortcut, because an
+ * embedded cluster takes no keys while a menu has the focus.
+ */
 export function commandLine(command: Command, controller: Controller, options: LineOptions = {}) {
   const { state } = controller;
   return menuLine(command.label(state), () => void command.run(controller), {
-    key: command.keys[0],
+    key: controller.fillsWindow ? command.keys[0] : undefined,
     disabled: command.enabled?.(state) === false,
     ...options,
   });

@@ -168,7 +168,7 @@ export class Controller extends Store {
     this.pace.speed = speed;
     // The user's own controls set the pace's speed directly.
     if (speed > 0) {
-      this.set({ isNarratorOff: true });
+      this.narrator.turnOff();
     }
   }
 
@@ -280,6 +280,11 @@ export class Controller extends Store {
 
   openMenu(subject: Subject): void {
     this.#selection.openMenu(subject);
+  }
+
+  /** Opens a subject's menu at its variables. @internal */
+  openVariables(subject: Subject): void {
+    this.#selection.openMenu(subject, true);
   }
 
   closeMenu(): void {

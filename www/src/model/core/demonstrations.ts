@@ -22,6 +22,8 @@ const BACK_US = 500_000;
 /** The time after which a sent message is far enough from its sender to be visible. */
 const UNDER_WAY_US = 4000;
 const LOSES_A_WRITE = "ignores-older-log";
+/** At this moment, the new leader's first AppendEntries is on its way to the follower whose log differs. */
+const REPAIR = { scenario: "log-repair", us: 545_000, leader: 1 };
 
 /**
  * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too
@@ -76,14 +78,16 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
       return undefined;
     }
     controller.showAs("ring");
-    // A menu needs its subject to be drawn, so wait for the next frame.
-    const leave = controller.observe({
-      drawFrame() {
-        leave();
-        queueMicrotask(() => controller.openMenu({ kind: "message", id: message.id }));
-      },
-    });
+    onceDrawn(controller, () => controller.openMenu({ kind: "message", id: message.id }));
     return words.drop;
+  },
+  variables(controller) {
+    controller.narrator.turnOff();
+    controller.open(REPAIR.scenario);
+    controller.time.jumpTo(REPAIR.us);
+    controller.showAs("ring");
+    onceDrawn(controller, () => controller.openVariables({ kind: "replica", id: REPAIR.leader }));
+    return words.variables;
   },
   two_leaders: withLeader((controller, { id }) => {
     controller.attempt({ isolate: { replica: id } });
@@ -188,6 +192,16 @@ function withLeader(
     const leader = controller.time.onTo(leaderIn);
     return leader && demonstration(controller, leader);
   };
+}
+
+/** Calls `open` after the next frame, because a menu needs its subject to be drawn. */
+function onceDrawn(controller: Controller, open: () => void): void {
+  const leave = controller.observe({
+    drawFrame() {
+      leave();
+      queueMicrotask(open);
+    },
+  });
 }
 
 function running(world: Simulation): ReplicaView[] {

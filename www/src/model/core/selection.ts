@@ -107,7 +107,7 @@ export class Selection {
    * Inspects an item on the stage and opens its action menu. Pauses if the item is a message, so
    * that the message stays in flight.
    */
-  openMenu(subject: Subject): void {
+  openMenu(subject: Subject, opensAtVariables = false): void {
     const { store, status, pace, poster } = this.#uses;
     poster.enter();
     this.inspect(subject);
@@ -115,7 +115,7 @@ export class Selection {
       pace.pause();
       status.show(words.message_stays);
     }
-    store.set({ opened: subject });
+    store.set({ opened: subject, opensAtVariables });
   }
 
   closeMenu(): void {

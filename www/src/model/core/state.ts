@@ -175,6 +175,8 @@ export interface State extends TimeState, OldFields {
   readonly pointing: Pointing | undefined;
   /** The subject whose action menu is open. */
   readonly opened: Subject | undefined;
+  /** True if that menu begins at its page “Variables”. @internal */
+  readonly opensAtVariables?: boolean;
   /** The laboratory's instruments, if the element has them. */
   readonly instruments?: Instruments | undefined;
   readonly panel: PanelState;

@@ -13,7 +13,7 @@ import type { RaftStage } from "../raft-stage.js";
 import type { Surroundings } from "./placing.js";
 import { menuVariables } from "./variable-list.js";
 
-/** Selects the parts that play and step. A narrow element has “One event” and the narrator's switch in the menu “…”. */
+/** Selects the parts that play and step. A narrow element has the clock's menu and the narrator's switch in the menu “…”. */
 const TIME_CONTROLS = "raft-transport, raft-more-menu";
 /** The commands whose keys also work while the variables have the focus. */
 const TIME_COMMANDS: readonly Command[] = [
@@ -86,6 +86,7 @@ export class StageMenu {
       html`<raft-action-menu
         .menu=${menu}
         .variables=${menuVariables(opened, state)}
+        .opensAtVariables=${state.opensAtVariables}
         .openers=${this.#openers(opened)}
         .around=${this.#around(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}
