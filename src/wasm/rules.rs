@@ -1,18 +1,19 @@
-//! Adds the fields to JavaScript's objects that the frozen Rust types lack: a run's further rules, the first vote
-//! of a replica that voted twice, and the watchdog's report for translation.
+//! Adds the fields to JavaScript's objects that the frozen Rust types lack: a run's further rules, a snapshot's
+//! term, the first vote of a replica that voted twice, and the watchdog's report for translation.
 
 use js_sys::{Array, Reflect};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
+use super::error::refused;
 use super::simulation::Simulation;
 use super::values::{give, give_text};
 use crate::raft::ReplicaId;
 use crate::raft::variant::Variant;
 use crate::sim::notice::{Notice, TraceEvent};
 use crate::sim::scenario::{Rule, RuleName, Rules};
-use crate::sim::view::View;
+use crate::sim::view::{ReplicaView, View};
 use crate::sim::violation::Violation;
 
 // TypeScript merges these interfaces with the derived ones.
@@ -25,6 +26,10 @@ export interface Scenario {
 export interface View {
     /** The changed rules that `flaws` can't list: variants, and flaws of one replica. */
     rules?: RuleStory[];
+}
+export interface LogView {
+    /** The term of the last entry, if a snapshot has replaced the whole log. Only `view`, `viewWithCommands` and `replica` give it. */
+    snapshot_term?: Term;
 }
 ";
 
@@ -87,6 +92,10 @@ impl Simulation {
         if let Some(rules) = rules {
             set(object.js_value(), &[], "rules", &rules)?;
         }
+        for (place, replica) in view.replicas.iter().enumerate() {
+            let path = ["replicas", &place.to_string(), "log"];
+            self.add_snapshot_term(replica, object.js_value(), &path)?;
+        }
         if let Some(violation) = &view.violation {
             self.add_first_vote(violation, object.js_value(), &["violation"])?;
         }
@@ -98,6 +107,25 @@ impl Simulation {
             )?;
         }
         Ok(object)
+    }
+
+    /// Adds the last term to the replica's log at `path`, if the log shows no entry that has it.
+    pub(super) fn add_snapshot_term(
+        &self,
+        ReplicaView { id, log, .. }: &ReplicaView,
+        object: JsValue,
+        path: &[&str],
+    ) -> Result<(), JsValue> {
+        if !log.terms.is_empty() || log.last_index.0 == 0 {
+            return Ok(());
+        }
+        let term = self.world().last_term(*id).map_err(refused)?;
+        set(
+            object,
+            path,
+            "snapshot_term",
+            &serde_wasm_bindgen::to_value(&term)?,
+        )
     }
 
     pub(super) fn give_notice(&self, notice: &Notice) -> Result<Ts<Notice>, JsValue> {

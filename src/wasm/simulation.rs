@@ -313,7 +313,10 @@ impl Simulation {
     pub fn replica(&self, id: f64, entries: f64) -> Result<Ts<ReplicaDetail>, JsValue> {
         let id = self.known_replica(id)?;
         let entries = usize::from(small(entries, "entries")?);
-        give(&self.world().replica_detail(id, entries).map_err(refused)?)
+        let detail = self.world().replica_detail(id, entries).map_err(refused)?;
+        let object = give(&detail)?;
+        self.add_snapshot_term(&detail.view, object.js_value(), &["view", "log"])?;
+        Ok(object)
     }
 
     /// Returns the details of one message, or `undefined` if it is no longer in flight.

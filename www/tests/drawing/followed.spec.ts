@@ -137,21 +137,26 @@ test("a refusal says whether the candidate's log is shorter, or ends in an older
   expect(missing(timeOut(2))).toEqual([speech.last_term_is_older]);
 });
 
-test("a refusal claims no older term of a log that a snapshot has replaced", ({ lab }) => {
-  const timed: Timed[] = [
-    [10, timeOut(1)],
-    [130, { take_snapshot: { replica: 3 } }],
-    [150, { crash: { replica: 3 } }, ...putAt(1, "1")],
-    [255, { crash: { replica: 1 } }],
-    [260, { restart: { replica: 3 } }, timeOut(3)],
-  ];
-  const [seen = []] = watch(lab, [250, 285], timed, {
-    snapshots: { retain_entries: 0 },
-    story: captionsAt(260, 290),
-  });
-  expect(lab.view.replicas[2]?.log).toMatchObject({ last_index: 1, terms: [] });
-  expect(seen).not.toContain(speech.last_term_is_older);
-  expect(seen).toContain(speech.log_is_behind);
+test("a refusal knows the last term of a log that a snapshot has replaced", ({ lab }) => {
+  const missing = (...missed: Action[]) => {
+    const timed: Timed[] = [
+      [10, timeOut(1)],
+      [130, { take_snapshot: { replica: 3 } }],
+      [150, { crash: { replica: 3 } }, ...missed],
+      [255, { crash: { replica: "leader" } }],
+      [260, { restart: { replica: 3 } }, timeOut(3)],
+      [290, timeOut(3)],
+    ];
+    const [seen = []] = watch(lab, [250, 315], timed, {
+      snapshots: { retain_entries: 0 },
+      story: captionsAt(260, 290, 320),
+    });
+    expect(lab.view.replicas[2]?.log).toMatchObject({ last_index: 1, terms: [] });
+    const reasons = [speech.log_is_shorter, speech.last_term_is_older, speech.log_is_behind];
+    return reasons.filter((it) => seen.includes(it));
+  };
+  expect(missing(...putAt(1, "1"))).toEqual([speech.log_is_shorter]);
+  expect(missing(timeOut(2))).toEqual([speech.last_term_is_older]);
 });
 
 test("a lost answer is called lost, and a request that may be repeated shows its number", ({

@@ -61,6 +61,13 @@ test("while requests come, the rows of a crowd stay as they are", () => {
   }
 });
 
+test("a log that ends within the newest log's snapshot is not said to differ", () => {
+  const logs = busy(0).map((log, at) => (at === 2 ? { last: 20 } : log));
+  const newest = { newest: 31, runs: [{ first: 800, term: 3 }] };
+  const rows = new RowSharing().rows({ ...crowd(logs, 0), newest });
+  expect(told(rows)).toEqual(["alone 31", "level 49", "behind 3"]);
+});
+
 test("whoever is behind, differs, is down or looked at has a row, and comes back after a second", () => {
   const sharing = new RowSharing();
   const odd = (frame: number) =>

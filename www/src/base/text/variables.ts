@@ -1,7 +1,9 @@
 /** Lists a replica's state by the names in Figure 2 of the Raft paper, which are not translated. */
+
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import type { ReplicaDetail, ReplicaView } from "../../../pkg/raftarium.js";
+import { lastEntryOf } from "../wasm/logs.js";
 import { count, replicaName } from "./names.js";
 import { counted, say } from "./say.js";
 
@@ -23,7 +25,7 @@ export interface Variable {
 export function variablesOf(replica: ReplicaDetail, before = replica): Variable[] {
   // The length does not show that entries were replaced by as many others.
   const isAsLong = logText(replica.view, false) === logText(before.view, false);
-  const isReplaced = isAsLong && lastTerm(replica.view) !== lastTerm(before.view);
+  const isReplaced = isAsLong && lastEntryOf(replica.view).term !== lastEntryOf(before.view).term;
   const current = valuesOf(replica, isReplaced);
   const earlier = valuesOf(before, isReplaced);
   return [...new Map([...current, ...earlier])].map(([key, variable]) => {
@@ -66,9 +68,5 @@ function logText(view: ReplicaView, namesTerm: boolean): string {
   const kept = counted(counts.entries, log.last_index - index);
   const entries =
     index > 0 ? say(words.log_after_snapshot, { entries: kept, index: count(index) }) : kept;
-  return namesTerm ? say(words.log_up_to_term, { entries, term: lastTerm(view) }) : entries;
-}
-
-function lastTerm({ log }: ReplicaView): number {
-  return log.terms.at(-1) ?? 0;
+  return namesTerm ? say(words.log_up_to_term, { entries, term: lastEntryOf(view).term }) : entries;
 }

@@ -2,7 +2,8 @@
  * Helpers for the cluster's membership: which replicas are members, and whose votes count towards a
  * majority (§6).
  */
-import type { MemberKind, MembershipView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { MemberKind, MembershipView, View } from "../../../pkg/raftarium.js";
+import { isBehind } from "./logs.js";
 
 /** One half of a joint configuration. A configuration that is not joint has only the half `new`. */
 export interface Half {
@@ -54,25 +55,10 @@ export function configurationOf({
   replicas,
 }: Pick<View, "leader" | "replicas">): MembershipView | undefined {
   const running = replicas.filter(({ status }) => status !== "crashed");
-  const knows = running.find(({ id }) => id === leader) ?? running.reduce(moreUpToDate, running[0]);
+  const knows =
+    running.find(({ id }) => id === leader) ??
+    running.reduce((best, it) => (best && !isBehind(best, it) ? best : it), running[0]);
   return knows?.membership;
-}
-
-/** Returns the replica whose log is more up to date, or the first if the logs are equally so. */
-export function moreUpToDate(a: ReplicaView | undefined, b: ReplicaView): ReplicaView {
-  if (!a) {
-    return b;
-  }
-  const [ours, theirs] = [lastTerm(a), lastTerm(b)];
-  return theirs > ours || (theirs === ours && b.log.last_index > a.log.last_index) ? b : a;
-}
-
-/**
- * Returns the term of a replica's last entry. If the whole log is in a snapshot that term is
- * unknown, so returns the replica's current term as an upper bound.
- */
-function lastTerm({ log, term }: ReplicaView): number {
-  return log.terms.at(-1) ?? (log.last_index > 0 ? term : 0);
 }
 
 /**

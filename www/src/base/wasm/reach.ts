@@ -1,13 +1,7 @@
 /** Finds out which replicas can reach each other, and so which of them could win an election. */
 import type { ReplicaView, View } from "../../../pkg/raftarium.js";
-import {
-  configurationOf,
-  halvesOf,
-  isMajority,
-  moreUpToDate,
-  standingIn,
-  talliesOf,
-} from "./membership.js";
+import { isBehind } from "./logs.js";
+import { configurationOf, halvesOf, isMajority, standingIn, talliesOf } from "./membership.js";
 
 /** True if a replica can exchange messages with a majority of running voters. */
 export function reachesMajority(view: View, { id, membership }: ReplicaView): boolean {
@@ -58,7 +52,7 @@ export function isCampaigning({ role }: ReplicaView): boolean {
 /** True if a replica reaches a majority whose logs are no more up to date than its own (§5.4.1). */
 export function canWin(view: View, replica: ReplicaView): boolean {
   const voters = view.replicas
-    .filter((it) => areLinked(view, replica.id, it.id) && moreUpToDate(replica, it) === replica)
+    .filter((it) => areLinked(view, replica.id, it.id) && !isBehind(replica, it))
     .map(({ id }) => id);
   return isViable(view, replica.id) && isMajority(talliesOf(replica.membership, voters));
 }

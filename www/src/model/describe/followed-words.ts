@@ -1,8 +1,10 @@
 /** Chooses the words of a message that the narrator follows, so that it says the thing that decides its fate. */
+
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import type { Action, MessageKind, View } from "../../../pkg/raftarium.js";
 import { fullWords, lostWords, withLearners } from "../../base/text/message-words.js";
 import { say } from "../../base/text/say.js";
+import { compareLogs, lastEntryOf } from "../../base/wasm/logs.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { percentOf } from "../../base/wasm/ratio.js";
 import { isSameLink } from "../../picture/paint/world/tracks.js";
@@ -92,8 +94,8 @@ function dependsOnLog({ body, to }: MessageInFlight, { replicas }: View): boolea
   if (typeof body !== "object" || !("request_vote" in body) || voter?.status !== "running") {
     return false;
   }
-  const { index, term } = body.request_vote.last_log;
-  return index < voter.log.last_index || term !== (voter.log.terms.at(-1) ?? term);
+  const [asked, own] = [body.request_vote.last_log, lastEntryOf(voter)];
+  return compareLogs(asked, own) < 0 || (own.index > 0 && asked.term !== own.term);
 }
 
 /** True if the user's read waits at a leader, or at a follower that has asked this leader. */

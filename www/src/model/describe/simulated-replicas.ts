@@ -1,7 +1,9 @@
 /** Makes the replicas of a simulated scene, with their logs, stores and disks. */
+
 import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { replicaName, replicaSpans } from "../../base/text/names.js";
 import { joined } from "../../base/text/say.js";
+import { lastEntryOf } from "../../base/wasm/logs.js";
 import { configurationOf, isJoint, standingIn, talliesOf } from "../../base/wasm/membership.js";
 import { hasBug } from "../../base/wasm/rules.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
@@ -115,7 +117,8 @@ function logOf(
   { hidesProgress, parts, watched, isFast, marksLogs }: SceneOptions,
 ): Log {
   const { id, status, log, snapshot_index: snapshot } = replica;
-  const [last, lastTerm] = [log.last_index, log.terms.at(-1)];
+  const last = log.last_index;
+  const lastTerm = last > 0 ? lastEntryOf(replica).term : undefined;
   const isShort =
     view.replicas.length <= LINKED_MAX &&
     view.replicas.every(({ log }) => log.last_index <= COPIED_MAX);

@@ -1,4 +1,5 @@
 /** Reads the logs of a scene. */
+import { compareLogs } from "../../base/wasm/logs.js";
 import type { Log, LogsSummary, Replica, Scene, Slot } from "./scene.js";
 
 export type EntryReader = (
@@ -50,10 +51,8 @@ export function summaryOf({ logs, replicas }: Scene): LogsSummary {
 const summaries = new WeakMap<object, { all: Log["entries"][]; summary: LogsSummary }>();
 
 function summarise(replicas: readonly Replica[]): LogsSummary {
-  const [newest] = replicas.toSorted(
-    (a, b) =>
-      (lastTermOf(b) ?? 0) - (lastTermOf(a) ?? 0) || (b.log?.last ?? 0) - (a.log?.last ?? 0),
-  );
+  const endOf = (it: Replica) => ({ term: lastTermOf(it) ?? 0, index: it.log?.last ?? 0 });
+  const [newest] = replicas.toSorted((a, b) => compareLogs(endOf(b), endOf(a)));
   const { last = 0, entries = [] } = newest?.log ?? {};
   const runs: { first: number; term: number }[] = [];
   let differ: LogsSummary["differ"];

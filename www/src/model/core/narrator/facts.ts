@@ -17,7 +17,7 @@ import type {
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
 import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
-import { moreUpToDate } from "../../../base/wasm/membership.js";
+import { isBehind } from "../../../base/wasm/logs.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Hop } from "./hops.js";
 
@@ -145,9 +145,7 @@ export function isOutdated(fact: Fact, { world, view }: Change): boolean {
   if (fact.kind === "refusal") {
     const voter = view.replicas[fact.voter - 1];
     const candidate = view.replicas[fact.candidate - 1];
-    // A log that is all in a snapshot shows no term to compare.
-    const hasCaughtUp =
-      voter && candidate?.log.terms.length && moreUpToDate(candidate, voter) === candidate;
+    const hasCaughtUp = voter && candidate && !isBehind(candidate, voter);
     return Boolean(
       candidate?.votes.includes(fact.voter) || ("log_out_of_date" in fact.reason && hasCaughtUp),
     );

@@ -2,6 +2,7 @@
 
 import type { Action, Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
 import { IS_REPLY } from "../../../base/text/messages.js";
+import { compareLogs, lastEntryOf } from "../../../base/wasm/logs.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { areLinked, isOutsider } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
@@ -39,9 +40,7 @@ export class Repairs {
     });
     // A leader that meets entries of a newer term is itself the one that has been away.
     const [leading] = leadersIn(view);
-    const behind = reached.filter(
-      ({ log }) => (log.terms.at(-1) ?? 0) <= (leading?.term ?? Infinity),
-    );
+    const behind = reached.filter((it) => lastEntryOf(it).term <= (leading?.term ?? Infinity));
     const returned = leading && behind.length < reached.length ? [leading, ...behind] : behind;
     for (const replica of returned) {
       this.#returned.set(replica.id, before.replicas[replica.id - 1] ?? replica);
@@ -140,7 +139,7 @@ export class Repairs {
     leader: ReplicaView,
     { world, view }: Change,
   ): FaultFact[] {
-    const isOutdated = term <= leader.term && (log.terms.at(-1) ?? Infinity) < leader.term;
+    const isOutdated = term <= leader.term && lastEntryOf({ log }).term < leader.term;
     if (!isOutdated || this.#conflicting.has(id) || !areLinked(view, id, leader.id)) {
       return [];
     }
@@ -199,9 +198,9 @@ export class Repairs {
     );
   }
 
-  #isUnchanged({ id, log }: ReplicaView): boolean {
-    const was = this.#returned.get(id)?.log;
-    return was?.last_index === log.last_index && was.terms.at(-1) === log.terms.at(-1);
+  #isUnchanged(replica: ReplicaView): boolean {
+    const was = this.#returned.get(replica.id);
+    return was !== undefined && compareLogs(lastEntryOf(was), lastEntryOf(replica)) === 0;
   }
 
   #arrivals(arrived: readonly ReplicaView[], leader: ReplicaView): FaultFact[] {

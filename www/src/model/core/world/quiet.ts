@@ -6,6 +6,7 @@
 import type { Notice, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
+import { lastEntryOf } from "../../../base/wasm/logs.js";
 import { canWin, isCampaigning } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import type { Frame } from "../session.js";
@@ -82,9 +83,9 @@ export class Quiet {
 /** Returns a text that changes whenever a role, a log or a link does. A candidate that cannot win counts as a follower. */
 export function outlineOf(view: View): string {
   const replicas = view.replicas.map((replica) => {
-    const { status, role, term, log } = replica;
+    const { status, role, term } = replica;
     const matters = role === "leader" || (isCampaigning(replica) && canWin(view, replica));
-    return [status, matters && [role, term], log.last_index, log.terms.at(-1)];
+    return [status, matters && [role, term], lastEntryOf(replica)];
   });
   return JSON.stringify([replicas, view.cuts, view.clogs]);
 }

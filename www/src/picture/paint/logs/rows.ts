@@ -158,7 +158,8 @@ function placeOf(
     return { sharing: "alone", term };
   }
   const own = lastTermOf(replica);
-  const there = runs.findLast(({ first }) => first <= log.last)?.term;
+  // No conflict is known at an index that the newest log has only in its snapshot.
+  const there = runs.findLast(({ first }) => first <= log.last)?.term ?? own;
   if (own !== undefined && (log.last > last || own !== there)) {
     return { sharing: "apart", term: own };
   }

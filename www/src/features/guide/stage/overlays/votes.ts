@@ -1,7 +1,9 @@
 /** Draws a voter's comparison of two logs. */
+
 import words from "../../../../../../src/text/en/stage.json" with { type: "json" };
 import { replicaName } from "../../../../base/text/names.js";
 import { say } from "../../../../base/text/say.js";
+import { compareLogs } from "../../../../base/wasm/logs.js";
 import type { Brush } from "../../../../picture/canvas/brush.js";
 import { TEXT_MIN } from "../../../../picture/canvas/canvas-text.js";
 import { termPaint } from "../../../../picture/canvas/palette.js";
@@ -39,7 +41,7 @@ function comparisonIn({ plates, scene, look }: Drawing): LogEnd[] | undefined {
       index: replica.log?.last ?? 0,
     }))
     .filter(({ term }) => term > 0);
-  return ends.length === 2 ? ends.sort((a, b) => b.term - a.term || b.index - a.index) : undefined;
+  return ends.length === 2 ? ends.sort((a, b) => compareLogs(b, a)) : undefined;
 }
 
 function drawComparison(
