@@ -3,7 +3,7 @@
 import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
-import { call, expect, ready, replica, test } from "../cluster.js";
+import { call, clickOnStage, expect, ready, replica, test } from "../cluster.js";
 import { findTask, TASKS } from "./lesson-files.js";
 import { choose, openScreen, press } from "./lesson-screens.js";
 
@@ -159,6 +159,11 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
     await expect(cluster.locator(".about")).toHaveCount(0);
     await expect(replica(cluster, 2)).toBeFocused();
   }
+  // A click on the picture leaves the focus outside the cluster.
+  await clickOnStage(cluster, 2);
+  await expect(cluster.locator(".about")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(cluster.locator(".about")).toHaveCount(0);
   await replica(cluster, 2).press("Enter");
   await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeFocused();
   await page.keyboard.press("Enter");

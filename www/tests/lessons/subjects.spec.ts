@@ -1,5 +1,5 @@
 /** The pictures of membership, leases, reads and snapshots. All but the last test run in Node. */
-import type { Lesson, Simulation } from "../../pkg/raftarium.js";
+import { type Lesson, Simulation } from "../../pkg/raftarium.js";
 import { SLOWNESS, tryClock } from "../../src/features/guide/clock-trial/trial.js";
 import { filterOf } from "../../src/features/guide/stage/filter.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
@@ -26,6 +26,7 @@ import { openScreen } from "./lesson-screens.js";
 
 const ROWS = { ...ARRANGEMENTS.rows, style: LESSON_STYLE };
 const DESKTOP = { width: 870, height: 740 };
+const PHONE = { width: 344, height: 300 };
 const partOf = (lesson: number, part: number) => CHAPTERS[lesson - 1]?.parts[part - 1] as Lesson;
 const textsOf = ({ texts }: Drawn) => texts.map(({ mark }) => mark.text);
 const including = (...texts: string[]) => expect.arrayContaining(texts);
@@ -109,9 +110,13 @@ test("each outline says how many voters it holds, so that it is not taken for a 
 });
 
 test("without the rule there is one count, as the leader has", () => {
-  const texts = textsOf(pictureAt(partOf(9, 1), 462));
+  const drawn = pictureAt(partOf(9, 1), 462);
+  const texts = textsOf(drawn);
   expect(texts).toEqual(including("all voters: 3 of 5", "needs 3: enough"));
   expect(texts.join()).not.toMatch(/short|separately/);
+  // A phone has no board. Its two counters give no verdict, because neither majority is needed.
+  const small = textsOf(draw("phone", PHONE, ROWS, drawn.scene));
+  expect(small).toEqual(including("old: 1 of 3", "new: 3 of 5"));
 });
 
 test("learners are not yet called new voters", () => {
@@ -164,6 +169,23 @@ test("the legend says that a cell's digit is its term, unless the cells say so",
   expect(textsOf(draw("narrow", { width: 374, height: 500 }, ROWS, scene))).toContain(
     "small digit: term",
   );
+});
+
+test("the machines have that legend only if a cell has a bare digit", () => {
+  const disks = { ...ARRANGEMENTS.disk, style: LESSON_STYLE };
+  const seen = new Set<boolean>();
+  for (const us of [0, 300_000]) {
+    const world = new Simulation(JSON.stringify({ replicas: 3 }), 1);
+    goOn(world, us);
+    for (const size of [DESKTOP, PHONE]) {
+      const texts = textsOf(draw("disks", size, disks, sceneNow(world)));
+      const isBare = texts.some((text) => /^\d+$/.test(text));
+      expect(texts.includes("small digit: term"), texts.join()).toBe(isBare);
+      seen.add(isBare);
+    }
+    world.free();
+  }
+  expect(seen.size).toBe(2);
 });
 
 test("the laboratory and the element show both counters in every layout and size", () => {

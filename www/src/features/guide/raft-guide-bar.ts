@@ -180,12 +180,15 @@ export class RaftGuideBar extends Part {
     super.connectedCallback();
     this.#cluster = this.parentElement;
     this.#cluster?.addEventListener("keydown", this.#escape);
+    // A click on the picture opens the actions, and leaves the focus outside the cluster.
+    document.addEventListener("keydown", this.#escape);
     this.#cluster?.addEventListener("click", this.#enter);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#cluster?.removeEventListener("keydown", this.#escape);
+    document.removeEventListener("keydown", this.#escape);
     this.#cluster?.removeEventListener("click", this.#enter);
     this.#resized.disconnect();
   }

@@ -13,7 +13,7 @@ import type { Picture } from "../drawing.js";
 import type { Rect } from "../layout.js";
 import type { Look } from "../look.js";
 import { KEY_ORDER } from "../world/store-box.js";
-import { cellOf, drawCell, drawSnapshot } from "./cells.js";
+import { cellOf, drawCell, drawSnapshot, spellsTerm } from "./cells.js";
 import type { Column } from "./columns.js";
 import { type GridRow, LogGrid } from "./grid.js";
 
@@ -72,7 +72,8 @@ export function placeMachines(picture: Picture): LogGrid | undefined {
 
 export function drawMachines(brush: Brush, picture: Picture): void {
   const { scene, layout } = picture;
-  for (const machine of machinesOf(picture)) {
+  const machines = machinesOf(picture);
+  for (const machine of machines) {
     const { replica, memory, stored, size } = machine;
     const { x = 0, y = 0, r = 0 } = layout.replicas[replica.id - 1] ?? {};
     brush.line(x, y, x, memory.y).stroke(brush.theme.line, 2);
@@ -89,10 +90,22 @@ export function drawMachines(brush: Brush, picture: Picture): void {
     }
   }
   // The machines leave no room for a legend below them. A harm and the voters' counters need the banner more.
-  if (layout.machines && layout.banner && !scene.harm && !scene.majorities) {
+  if (layout.banner && !scene.harm && !scene.majorities && machines.some(hasBareTerms)) {
     const { x, y, w } = layout.banner;
     brush.font("right").text(words.digit_is_term_short, x + w, y + TEXT_MIN, brush.theme.muted, w);
   }
+}
+
+/** True if a cell in the memory or on the disk shows its term as a bare digit. */
+function hasBareTerms(machine: Machine): boolean {
+  const { log } = machine;
+  return (["memory", "disk"] as const).some((place) => {
+    const shelf = shelfOf(machine, place);
+    return columnsOf(shelf, log).some(
+      ({ index, w }) =>
+        index > (log.snapshot ?? 0) && index <= log.last && !spellsTerm({ ...shelf, w }),
+    );
+  });
 }
 
 function machinesOf({ scene, look, layout }: Picture): Machine[] {

@@ -67,8 +67,9 @@ export function placeVoterLabels(
   const namesOnly = layout.board || (harm && layout.style.rows.roomFor.includes("board"));
   for (const half of HALVES) {
     const { tally, isEnough } = counterOf(majorities, half);
+    // With the rule off, neither half decides.
     const judged =
-      look.explains === false || isEnough === undefined
+      look.explains === false || isEnough === undefined || majorities.isRuleOff
         ? tally
         : `${tally} ${isEnough ? "✓" : "✕"}`;
     const isRoomy = !layout.kind && layout.width >= PHONE_WIDTH;
