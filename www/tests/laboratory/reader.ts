@@ -254,7 +254,8 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     case "refusal": {
       const { reason, voter, candidate, term } = fact;
       const [ours, theirs] = [voter, candidate].map(
-        (id) => (at(id).log.terms.at(-1) ?? 0) * 1e6 + at(id).log.last_index,
+        (id) =>
+          (at(id).log.terms.at(-1) ?? at(id).log.snapshot_term ?? 0) * 1e6 + at(id).log.last_index,
       );
       return (
         (!("already_voted" in reason) || votedFor(reason.already_voted.candidate, term)(voter)) &&
@@ -263,6 +264,10 @@ function isTrue(fact: Fact, world: Simulation): unknown {
         !at(candidate).votes.includes(voter)
       );
     }
+    case "fetched":
+      return world
+        .candidateFetches()
+        .some(({ replica, from }) => replica === fact.candidate && from === fact.voter);
     case "no_winner":
       return fact.candidates.every(
         (id) => at(id).term === fact.term && at(id).role === "candidate",

@@ -58,6 +58,28 @@ test("the picture moves under sentences about messages, and a story ends with it
   expect(ended(after(lab, { crash: { replica: lab.view.leader ?? 0 } }))).toMatch(/ elected$/);
 });
 
+test("a candidate that keeps a vote and reaches another voter is not given up", ({ lab }) => {
+  begin(lab);
+  lab.apply(CRASH);
+  lab.apply({ partition: { groups: [[1, 4]] } });
+  lab.apply({ time_out: { replica: 3 } });
+  lab.goTo(550_000);
+  expect(lab.view.replicas[2]?.votes).toEqual([3, 5]);
+  const facts = after(lab, { partition: { groups: [[4, 5]] } }, "elected").map(({ fact }) => fact);
+  expect(facts.at(-1)).toMatchObject({ kind: "elected", candidate: 3, term: 2 });
+  expect(lab.controller.state.told?.findLast(({ fact }) => fact.kind === "fault")).toMatchObject({
+    fact: { availability: { kind: "electing", candidate: 3 } },
+  });
+});
+
+test("the form shows an answer that arrives while the line explains a later action", ({ lab }) => {
+  begin(lab);
+  put(lab, "entry");
+  expect(lab.answer).toMatch(/^Saving x = 1 /);
+  after(lab, { crash: { replica: 1 } });
+  expect(lab.answer).toBe("Saved x = 1");
+});
+
 test("the picture moves under pre-votes, repeated requests and a crashed leader's copies", ({
   lab,
 }) => {

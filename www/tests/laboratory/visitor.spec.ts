@@ -10,9 +10,18 @@ import { factText, outcomeText } from "../../src/model/core/narrator/sentences.j
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
-import { generator, seeds } from "../wide.js";
+import { FIRST_SEED, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectCompleteAccount, expectTrueFact, read } from "./reader.js";
+
+const PINNED_SEEDS = [
+  // A candidate keeps a vote from one side of a partition, and gets another from the other side.
+  761_788_938,
+  // The leader is made to time out.
+  418_248_627,
+  // An answer arrives during a later action's account.
+  152_833_234,
+];
 
 function actionsOf(
   lab: Laboratory,
@@ -109,6 +118,23 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
   return new RegExp(`^Saved ${pair(last.operation)}$`);
 }
 
+/** True if the line must not go on showing an earlier sentence after this notice. */
+function needsSentence(notice: Notice, notices: readonly Notice[]): boolean {
+  const { what, event, at_us } = notice;
+  if ("answered" in what) {
+    // An action after the request takes over the line. The form then shows the answer, which `trueAnswer` checks.
+    const sentUs = at_us - what.answered.took_us;
+    return !notices.some(
+      (it) => it.at_us >= sentUs && it.event < event && hasConsequences(actionIn(it)),
+    );
+  }
+  const action = actionIn(notice);
+  // A leader ignores a timeout.
+  return action && "time_out" in action
+    ? notices.some((it) => it.event === event && "election_started" in it.what)
+    : hasConsequences(action);
+}
+
 function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail: string): void {
   const [line] = textsIn(lab.render(RaftNarratorLine, { tabbed: true }), "p.narration");
   const notable = notices.filter(
@@ -120,7 +146,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
   if (conclusion && line === textIn(factText(conclusion.fact))) {
     const later = notices.filter(({ event }) => event > conclusion.events);
     expect(
-      later.filter((it) => hasConsequences(actionIn(it)) || "answered" in it.what),
+      later.filter((it) => needsSentence(it, notices)),
       trail,
     ).toEqual([]);
   } else if (notable.length === 0) {
@@ -140,7 +166,7 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
   lab.controller.pace.speed = FIRST_SPEED;
   // With an open panel, the line holds only the narration.
   lab.controller.showPanel();
-  for (const seed of seeds(10, 1)) {
+  for (const seed of [...seeds(10, 1), ...(FIRST_SEED === undefined ? PINNED_SEEDS : [])]) {
     lab.open("first-election", 400_000);
     const below = generator(seed);
     let trail = `seed ${seed}:`;

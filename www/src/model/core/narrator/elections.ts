@@ -1,9 +1,17 @@
 /** Reports elections: whose timer runs out, the votes and refusals, the winner, and who steps down. */
 
 import type { Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
+import { isBehind } from "../../../base/wasm/logs.js";
 import { tagOf } from "../../../base/wasm/match.js";
 import { isMajority, talliesOf } from "../../../base/wasm/membership.js";
-import { canSend, canWin, isCampaigning, isOutsider, isViable } from "../../../base/wasm/reach.js";
+import {
+  areLinked,
+  canSend,
+  canWin,
+  isCampaigning,
+  isOutsider,
+  isViable,
+} from "../../../base/wasm/reach.js";
 import {
   type Campaign,
   type CampaignCause,
@@ -58,6 +66,7 @@ export class Elections {
     );
     const open = candidates.filter((it) => !hasWinner(it, view));
     const facts = [
+      ...this.#fetches(change),
       ...roles,
       ...resumed,
       ...this.#refusals(open, change),
@@ -66,9 +75,9 @@ export class Elections {
     this.#flight = flight;
     const shown = open.filter(({ id }) => !isBrief || this.#canWin(view, id));
     this.followedMessages = flight.filter(
-      (message) => !message.held && shown.some((it) => isBallotOf(it, message)),
+      (message) => !message.held && shown.some((it) => isPartOfCampaign(it, message)),
     );
-    facts.push(...this.#failure(open, view), ...this.#blockade(view));
+    facts.push(...this.#failure(open, change), ...this.#blockade(view));
     return isBrief ? facts.filter((fact) => !this.#isDetail(fact, view)) : facts;
   }
 
@@ -205,6 +214,25 @@ export class Elections {
     ];
   }
 
+  /** A candidate that catches up may get the vote that it was just refused, which the paper's Raft rules out. */
+  #fetches({ world, before, view }: Change): ElectionFact[] {
+    const facts: ElectionFact[] = [];
+    for (const { replica, from, at_us } of this.#mayCatchUp ? world.candidateFetches() : []) {
+      const [was, is] = [before, view].map(({ replicas }) => replicas[replica - 1]);
+      // Two frames may share a time, so only the log shows in which of them the fetch occurred.
+      const isNew = at_us >= before.now_us && was && is && isBehind(was, is);
+      if (
+        isNew &&
+        isViable(view, replica) &&
+        this.#mentions.tryAdd(["fetched", replica]) &&
+        this.#mentions.tryAdd(["fetched"], examplesIn(view))
+      ) {
+        facts.push({ kind: "fetched", candidate: replica, voter: from });
+      }
+    }
+    return facts;
+  }
+
   /** Reads the refusals, with their reasons, from the decisions of the replicas that were being asked. */
   #refusals(candidates: readonly ReplicaView[], { world, before, view }: Change): ElectionFact[] {
     const facts: ElectionFact[] = [];
@@ -240,14 +268,16 @@ export class Elections {
       : [];
   }
 
-  /** An election has failed once no ballot is in flight, or waits for a disk. */
-  #failure(open: readonly ReplicaView[], view: View): ElectionFact[] {
+  /** An election has failed once no ballot is in flight, or waits for a disk. A candidate that catches up asks again. */
+  #failure(open: readonly ReplicaView[], { world, view }: Change): ElectionFact[] {
     const term = Math.max(...open.map((it) => it.term));
     const losers = open.filter((it) => it.term === term);
     const isPending =
-      this.#flight.some((message) => losers.some((it) => isBallotOf(it, message))) ||
+      this.#flight.some((message) => losers.some((it) => isPartOfCampaign(it, message))) ||
       view.replicas.some((it) => it.writing && it.term === term);
-    if (losers.length === 0 || isPending) {
+    const hasFetched = ({ id }: ReplicaView) =>
+      world.candidateFetches().some((it) => it.replica === id && it.term === term);
+    if (losers.length === 0 || isPending || losers.some(hasFetched)) {
       return [];
     }
     for (const { id } of losers) {
@@ -293,7 +323,7 @@ export class Elections {
   }
 }
 
-/** Returns the newest candidate that may still win: it reaches a majority, or enough votes are under way. */
+/** Returns the newest candidate that may still win: it reaches a majority, or can still complete its votes. */
 export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
   const mayWin = (candidate: ReplicaView) => {
     const { id, term, votes, membership } = candidate;
@@ -304,7 +334,11 @@ export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
     const writing = view.replicas.filter(
       (it) => it.writing && it.term === term && it.voted_for === id,
     );
-    const voters = [...votes, ...asked, ...writing.map((it) => it.id)];
+    // A candidate keeps its votes and asks again, so its voters need not all be in reach at once.
+    const free = view.replicas
+      .filter((it) => it.term < term || (it.term === term && (it.voted_for ?? id) === id))
+      .filter((it) => areLinked(view, id, it.id));
+    const voters = [...votes, ...asked, ...[...writing, ...free].map((it) => it.id)];
     return isViable(view, id) || isMajority(talliesOf(membership, voters));
   };
   return view.replicas
@@ -335,5 +369,16 @@ function isBallotOf({ id }: ReplicaView, { body, from, to }: MessageInFlight): b
   return (
     typeof body === "object" &&
     (("request_vote" in body && from === id) || ("vote" in body && to === id))
+  );
+}
+
+/** True for a ballot, and for the messages with which a candidate catches up. */
+function isPartOfCampaign(candidate: ReplicaView, message: MessageInFlight): boolean {
+  const { body, from, to } = message;
+  const tag = tagOf(body);
+  return (
+    isBallotOf(candidate, message) ||
+    (tag === "fetch_log" && from === candidate.id) ||
+    ((tag === "fetched_entries" || tag === "fetched_snapshot") && to === candidate.id)
   );
 }

@@ -72,6 +72,8 @@ export type ElectionFact =
   | { kind: "pre_vote" | "hopeless" | "blocks" | "powerless" | "removed"; candidate: number }
   | ({ kind: "vote"; voters: number[]; tallies: readonly Tally[] } & Campaign)
   | ({ kind: "refusal"; voter: number; reason: Exclude<VoteDecision, "granted"> } & Campaign)
+  /** The candidate has added a voter's entries to its log, which is an extension. */
+  | { kind: "fetched"; candidate: number; voter: number }
   | { kind: "no_winner"; candidates: number[]; term: number }
   | { kind: "opening" | "more_elections" }
   /** `voters` completed the majority. It is empty if they are unknown. */

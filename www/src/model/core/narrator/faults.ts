@@ -139,7 +139,8 @@ export class FaultReporter implements Reporter {
     const endsCalm = hasCampaign && view.now_us > this.#campaignUs + QUIET_TIMEOUTS * timeoutUs;
     this.#campaignUs = hasCampaign ? view.now_us : this.#campaignUs;
     if (!this.#elections || actions.length > 0 || endsCalm) {
-      this.#elections = new Elections(before, flight, candidates_catch_up);
+      // The core omits this setting while it is on.
+      this.#elections = new Elections(before, flight, candidates_catch_up !== false);
       this.#repairs.renew();
     }
     facts.push(

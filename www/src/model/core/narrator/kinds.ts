@@ -99,6 +99,7 @@ export const KINDS: Table = {
         "already_voted" in reason ? reason.already_voted.candidate : undefined,
       ),
   },
+  fetched: { motion: "still", marks: (it) => replicas(it.candidate, it.voter) },
   no_winner: { motion: "still", marks: (it) => replicas(...it.candidates) },
   more_elections: { motion: "still", marks: nothing },
   hopeless: { motion: "still", marks: candidate },

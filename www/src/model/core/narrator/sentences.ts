@@ -1,5 +1,6 @@
 /** Makes the sentence for each of the narrator's facts. */
 
+import controls from "../../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Notice } from "../../../../pkg/raftarium.js";
 import { actionText } from "../../../base/text/actions.js";
@@ -173,6 +174,8 @@ function electionText(fact: ElectionFact): string {
     }
     case "refusal":
       return refusalText(fact);
+    case "fetched":
+      return say(controls.caught_up, { replica: candidate, voter: replicaName(fact.voter) });
     case "no_winner": {
       const candidates = replicaNames(fact.candidates);
       return say(fact.candidates.length > 1 ? words.split : words.too_few, { candidates, term });
