@@ -1,4 +1,5 @@
 /** Makes the messages of a simulated scene, with their progress and their words. */
+import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import { type MessageDetail, MessageField, type View } from "../../../pkg/raftarium.js";
 import { figureWords, lostWords } from "../../base/text/message-words.js";
 import { IS_REPLY } from "../../base/text/messages.js";
@@ -50,13 +51,12 @@ export function messagesOf(
       messages.push(bare);
     } else if (wordsOf) {
       messages.push({ ...bare, ...wordsOf(detail) });
+    } else if (answersHeartbeat(message, detail, view, details)) {
+      // While a read waits, a heartbeat asks whether its sender still leads.
+      const label = view.replicas[to - 1]?.waiting_reads ? [speech.you_lead] : [];
+      messages.push({ ...bare, label });
     } else {
-      messages.push({
-        ...bare,
-        label: answersHeartbeat(message, detail, view, details)
-          ? []
-          : figureWords(detail, view).lines,
-      });
+      messages.push({ ...bare, label: figureWords(detail, view).lines });
     }
   }
   const losses = spotlight?.losses(frame.recent, messages, nowUs) ?? [];
@@ -67,7 +67,7 @@ export function lostMessage({ atUs: _, ...loss }: Loss): Message {
   return { ...loss, isLost: true, label: ["✕"], speech: lostWords(loss.kind) };
 }
 
-/** True if an acknowledgement reports no new entry to its leader, and no read waits for it. */
+/** True if an acknowledgement reports no new entry to its leader. */
 function answersHeartbeat(
   { from, to }: InFlight,
   { body }: MessageDetail,
@@ -78,10 +78,7 @@ function answersHeartbeat(
     return false;
   }
   const known = details.followers(view, to).find((follower) => follower.id === from)?.match_index;
-  return (
-    body.append_accepted.match_index <= (known ?? Number.POSITIVE_INFINITY) &&
-    view.replicas[to - 1]?.waiting_reads === 0
-  );
+  return body.append_accepted.match_index <= (known ?? Number.POSITIVE_INFINITY);
 }
 
 function progressOf(rows: Float64Array, row: number, nowUs: number) {
