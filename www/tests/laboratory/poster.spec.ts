@@ -62,7 +62,7 @@ test("the attribute is a number of seconds, with or without the clock's unit", (
   expect(invalid.filter((value) => posterUsIn(value) !== undefined)).toEqual([]);
 });
 
-test("a poster shows the picture, the caption and the marks of its moment, while the run waits at its start", () => {
+test("a poster shows the picture and the caption of its moment, while the run waits at its start", () => {
   const [lab, plain] = [figure(POSTER_US), figure(undefined)];
   const { state, shown, sharing } = lab.controller;
   expect([lab.simulation.events, clockFrame(state)?.nowUs]).toEqual([0, 0]);
@@ -70,7 +70,6 @@ test("a poster shows the picture, the caption and the marks of its moment, while
   plain.goTo(POSTER_US);
   expect(shown.frame).toEqual(plain.controller.shown.frame);
   expect(state.line).toEqual(plain.controller.state.line);
-  expect(state.line?.names).toEqual([{ replica: 2 }]);
   expect(textIn(lab.render(RaftNarratorLine))).toBe("Preview: R2 is cut off.");
 });
 

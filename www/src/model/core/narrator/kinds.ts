@@ -2,7 +2,6 @@
 import type { ChangeDecision, MembershipView, StepSubject } from "../../../../pkg/raftarium.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import type { Availability, Fact, RequestStep } from "./facts.js";
-import { factText } from "./sentences.js";
 
 /** The way in which the picture moves while a sentence is read. */
 export type Motion =
@@ -55,7 +54,7 @@ const returned = (fact: { replicas: number[]; leader: number; index: number }) =
 ];
 
 export const KINDS: Table = {
-  caption: { motion: "any_message", marks: (it) => marksIn(factText(it)) },
+  caption: { motion: "any_message", marks: nothing },
 
   // --- requests ---
   request: { motion: "messages", course: "usual", marks: replica },
@@ -149,12 +148,6 @@ export const KINDS: Table = {
 export function marksOf(fact: Fact): StepSubject[] {
   const row: Row<Fact> = KINDS[fact.kind];
   return row.marks(fact);
-}
-
-/** Returns the replicas that an author's text names. Their names are the same in every language. */
-export function marksIn(text: string): StepSubject[] {
-  const names = [...text.matchAll(/(?<![A-Za-z\d])R(\d+)/g)];
-  return replicas(...new Set(names.map(([, id]) => Number(id))));
 }
 
 /** Returns the replicas whose IDs are among some values. */

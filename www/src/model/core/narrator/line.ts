@@ -15,7 +15,7 @@ import type { RunningWorld } from "../world/running-world.js";
 import { wordsMaxOf } from "./captions.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
-import { marksIn, marksOf } from "./kinds.js";
+import { marksOf } from "./kinds.js";
 import type { NarratorRoom } from "./narrator.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
@@ -31,7 +31,7 @@ export interface Line {
    */
   readonly kind: "step" | "caption" | "replay" | "outcome" | "background";
   readonly text: string;
-  /** The replicas and entries that the sentence names. */
+  /** The replicas and entries that a generated sentence names. */
   readonly names: readonly StepSubject[];
   /** The author's words in the text, if it has any. */
   readonly caption?: string | undefined;
@@ -94,7 +94,7 @@ export function lineOf(
   const kind = done.length > 0 ? "outcome" : "background";
   const isNumbered = caption !== undefined && typeof run.scenario.story !== "string";
   const captionNumber = isNumbered ? captionsReached(run, view) : undefined;
-  return { kind, text, names: marksIn(caption ?? ""), caption, captionNumber };
+  return { kind, text, names: [], caption, captionNumber };
 }
 
 /** Says what a run is about, before it has begun. */

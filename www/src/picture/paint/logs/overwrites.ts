@@ -7,6 +7,7 @@ import { evidenceOf } from "../../scene/harm.js";
 import type { Overwrite } from "../../scene/scene.js";
 import type { Drawing, Picture } from "../drawing.js";
 import { boxAround, clamp, gapBetween, HEADER, orderOf, type Rect } from "../layout.js";
+import { frameCells } from "../marks/outlines.js";
 import { drawTag, measureTag, type Tag } from "../marks/tags.js";
 import { boxOf, type GridRow } from "./grid.js";
 import { roomForTags } from "./row-shortfall.js";
@@ -33,8 +34,8 @@ type PictureWithGrid = Picture & Pick<Drawing, "grid">;
 
 export function drawOverwrites(brush: Brush, drawing: Drawing): void {
   const { danger } = brush.theme;
-  for (const { x, y, w, h } of framedIn(drawing).flatMap(({ cells }) => cells ?? [])) {
-    brush.box(x - 1, y - 1, w + 2, h + 2, h / 6 + 1).stroke(danger.edge, 3);
+  for (const cells of framedIn(drawing).flatMap(({ cells }) => cells ?? [])) {
+    frameCells(brush, drawing.layout, cells, danger.edge);
   }
   for (const tag of placeTags(brush, drawing)) {
     drawTag(brush, tag, danger);
