@@ -68,7 +68,7 @@ function wordsOf(
   { label = [] }: Pick<Message, "label">,
   view: View,
 ): Partial<Message> {
-  const { kind, from, to } = message;
+  const { kind, body, from, to } = message;
   if (kind === "heartbeat" && hasWaitingRead(view, from)) {
     return { label: [speech.do_i_lead] };
   }
@@ -84,8 +84,11 @@ function wordsOf(
     return { speech: { lines: [...label, ...said.lines.slice(1)] } };
   }
   // An append asks its question if the logs disagree.
-  const explains = REFUSALS.includes(kind) || said.asks !== undefined;
-  return explains ? { speech: said } : {};
+  if (said.asks !== undefined && typeof body === "object" && "append_entries" in body) {
+    const after = say(speech.after_term, { term: body.append_entries.prev_log.term });
+    return { speech: { ...said, brief: label.length > 0 ? [...label, after] : undefined } };
+  }
+  return REFUSALS.includes(kind) ? { speech: said } : {};
 }
 
 /** True for a vote request to a voter whose log is longer than the candidate's, or ends in another term (§5.4.1). */

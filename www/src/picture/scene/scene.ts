@@ -248,6 +248,8 @@ export interface Message extends Link {
 
 export interface Speech {
   readonly lines: readonly string[];
+  /** A shorter form, for the narrow gutter of rows. */
+  readonly brief?: readonly string[] | undefined;
   /** The index of the entry that the message asks about or rejects. */
   readonly asks?: number | undefined;
 }

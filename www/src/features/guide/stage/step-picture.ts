@@ -36,6 +36,7 @@ export function stepPicture(spotlight: Spotlight, named?: readonly Name[]): Desc
         ...look,
         spotlight,
         named,
+        hasCaption: guide && isFigure(guide),
         hidesTerms: !lesson.terms,
         hidesIdleLinks: !lesson.links,
         explains: !isAsking(guide),

@@ -35,7 +35,8 @@ const PHONE = {
   requests: 54,
 };
 const WIDE = {
-  rowGood: 84,
+  // In a higher row, the store would move into the disc, and displace the role.
+  rowGood: 83,
   rowMax: 168,
   radiusMax: 44,
   cellMax: 72,

@@ -31,7 +31,7 @@ const SHORT_LINE = 16;
  */
 const IN_ROWS = { ofPhone: 0.5, wide: 1.5, narrow: 0.78 };
 /** The greatest number of lines of a sentence in rows. */
-const LINES_MAX = { alone: 4, shared: 2 };
+const LINES_MAX = { captioned: 5, alone: 4, shared: 2 };
 
 /** Returns the labels of each message, best first. The messages that a text is about come first. */
 export function labelMessages(
@@ -64,7 +64,9 @@ export function labelMessages(
   const isPhoneRows = isRows && layout.width < PHONE_WIDTH;
   // A tall label in the gutter of a phone would hide the lanes and the arrowheads of the others.
   const prominent = flight.filter(({ message }) => isLit(message) || speeches.has(message));
-  const linesMax = LINES_MAX[isPhoneRows && prominent.length > 1 ? "shared" : "alone"];
+  const onPhone = prominent.length > 1 ? "shared" : "alone";
+  // A caption may quote an append's question, which takes five lines together with its entries.
+  const linesMax = LINES_MAX[isPhoneRows ? onPhone : look.hasCaption ? "captioned" : "alone"];
   let labelled = 0;
   return flight
     .toSorted((a, b) => rank(a) - rank(b))
@@ -74,7 +76,9 @@ export function labelMessages(
       const givesWay = isPhoneRows && picture.scene.harm && !isLit(message);
       const measure = (lines: readonly string[] = []) =>
         givesWay || labelled >= LABELS_MAX ? [] : formsOf(brush, layout, placed, lines);
-      const sentences = measure(speeches.get(message))
+      const spoken = speeches.get(message);
+      const sentences = [spoken, spoken && isRows ? message.speech?.brief : undefined]
+        .flatMap((lines) => measure(lines))
         .filter(({ lines }) => !isRows || lines.length <= linesMax || !message.label?.length)
         .map((label) => ({ ...label, asks: message.speech?.asks, isSentence: true }));
       const labels = [...sentences, ...measure(message.label)];
