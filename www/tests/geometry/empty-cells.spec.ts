@@ -1,6 +1,6 @@
 /** Empty cells show where a log ends, and timers show their term. */
 import { expect, test } from "@playwright/test";
-import { contrast } from "../../src/picture/canvas/colour.js";
+import { contrast, mix } from "../../src/picture/canvas/colour.js";
 import { defaultTheme, termPaint } from "../../src/picture/canvas/palette.js";
 import type { Log, Replica, Scene } from "../../src/picture/scene/scene.js";
 import { isIn, middleOf, rgbOf } from "./ink.js";
@@ -48,6 +48,30 @@ test("empty cells reach from the end of each known log across its row", () => {
         expect(Math.min(...gaps), drawn.name).toBeGreaterThanOrEqual(0);
         expect(Math.max(...gaps), drawn.name).toBeLessThan(1.2 * widest);
       }
+    }
+  }
+});
+
+test("empty cells and idle links are faint, but can be seen in both themes", () => {
+  const scene = sceneWith([{ log: logOf(2) }, { log: logOf(0) }, { log: logOf(2) }]);
+  const size = { width: 1216, height: 446 };
+  for (const theme of [defaultTheme("light"), defaultTheme("dark")]) {
+    const drawn = draw("faint", size, ARRANGEMENTS.ring, scene, {}, theme);
+    const boxes = emptyCells(drawn, 2);
+    const cells = drawn.inks.filter(({ box }) => boxes.includes(box));
+    const [first, second] = drawn.layout.replicas;
+    const between = first && second && { x: (first.x + second.x) / 2, y: (first.y + second.y) / 2 };
+    const links = drawn.inks.filter((ink) => between && ink.distanceTo(between) < 0);
+    const ground = rgbOf(theme.ground);
+    for (const inks of [cells, links]) {
+      const ratios = inks.flatMap(({ mark, opacity }) =>
+        mark.kind === "shape" && mark.stroke
+          ? contrast(mix(ground, rgbOf(mark.stroke.colour), opacity), ground)
+          : [],
+      );
+      expect(ratios.length).toBeGreaterThan(0);
+      expect(Math.min(...ratios)).toBeGreaterThan(1.3);
+      expect(Math.max(...ratios)).toBeLessThan(3);
     }
   }
 });

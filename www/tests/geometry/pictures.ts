@@ -67,8 +67,9 @@ export function draw(
   parts: StageParts,
   scene: Scene,
   look: Look = {},
+  theme = THEME,
 ): Drawn {
-  const brush = new SketchBrush(DEJAVU, THEME);
+  const brush = new SketchBrush(DEJAVU, theme);
   const drawing = paintStill(brush, size, parts, scene, look);
   const sketch = brush.sketch(size.width, size.height);
   const fullName = `${scene.replicas.length} replicas, ${name}, ${size.width}x${size.height}, ${currentLanguage().code}`;
