@@ -666,10 +666,10 @@ async function showsFiveFigures(browser, address) {
   const shown = [];
   for (const cluster of clusters) {
     await cluster.evaluate((element) => element.scrollIntoView());
-    // The cluster is ready once it has reached the moment that its link names, if it has a link.
+    // The cluster is ready once it shows the moment of its link or its poster.
     await page.waitForFunction(
       (element) =>
-        element.snapshot?.view.now_us >= (element.hasAttribute("link") ? 100_000 : 0) &&
+        element.snapshot?.view.now_us >= (element.dataset.poster === "0" ? 0 : 100_000) &&
         !element.playing,
       await cluster.elementHandle(),
     );
@@ -685,12 +685,14 @@ async function showsFiveFigures(browser, address) {
     [
       { playing: false, at_us: 0, leader: undefined },
       { playing: false, at_us: 300_000, leader: 3 },
-      { playing: false, at_us: 0, leader: undefined },
-      { playing: false, at_us: 0, leader: undefined },
-      { playing: false, at_us: 0, leader: undefined },
+      { playing: false, at_us: 568_000, leader: 1 },
+      { playing: false, at_us: 200_000, leader: undefined },
+      { playing: false, at_us: 386_000, leader: undefined },
     ],
   );
   assert.deepEqual(shown[1].logs, ["1", "1", "1", "1", "1"]);
+  // Section 5 describes these logs.
+  assert.deepEqual(shown[3].logs, ["11", "1", "12"]);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= 360), "360 pixels");
   // The fallback text is shown in print and without scripts.
   await page.emulateMedia({ media: "print" });
