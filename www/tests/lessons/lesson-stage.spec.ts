@@ -101,6 +101,13 @@ test("the learner's card and the replicas never overlap, and stay on the stage",
   }
 });
 
+test("the first two clients have a seat, however many there are", () => {
+  const seats = [1, 2, 3, 20].map(
+    (clients) => planLessonRing({ width: 490, height: 560 }, 5, clients, WITH_LOGS).clients.length,
+  );
+  expect(seats).toEqual([1, 2, 2, 2]);
+});
+
 test("the logs leave a large ring", () => {
   expect(
     planLessonRing({ width: 872, height: 654 }, 3, 1, WITH_LOGS).replicas[0]?.r,

@@ -71,10 +71,10 @@ export function planLessonRing(
     ...seats,
     count,
     style,
-    // With more clients than corners, only the user's client is drawn.
+    // With more clients than corners, the later ones are not drawn.
     clients: isBelow
       ? [{ ...card, x: width / 2, y: inside.y + h - card.r }]
-      : corners.slice(0, clientCount > corners.length ? 1 : clientCount),
+      : corners.slice(0, clientCount),
     labelSize: labelSizeFor(r),
     field: both?.field ?? size,
     logs: both && planLogRows(both.table, count, ROW.most),
