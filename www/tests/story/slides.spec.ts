@@ -1,5 +1,5 @@
-/** `<raft-story layout=slide>`, alone and in the markup of decks. `tests/embeds` has a real deck. */
-import type { Locator } from "@playwright/test";
+/** `<raft-story layout=slide>` and the guide, alone and in the markup of decks. `tests/embeds` has a real deck. */
+import type { Locator, Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { notes } from "./notes.js";
@@ -104,4 +104,77 @@ test("a figure in a block of its own shrinks only as far as its slide needs", as
   await ready(figure);
   const bottom = () => figure.evaluate((it) => it.getBoundingClientRect().bottom);
   await expect.poll(async () => Math.abs((await bottom()) - 390)).toBeLessThanOrEqual(10);
+});
+
+async function slideWithGuide(page: Page, content: string): Promise<Locator> {
+  await notes(
+    page,
+    `<body style="margin: 0"><div class="reveal ready"><div class="slides" style="width: 960px; height: 700px">
+    <section class="present" style="display: flow-root">${content}`,
+  );
+  const figure = page.locator("raft-cluster[data-fitted=guide]");
+  await figure.locator("raft-guide .big").waitFor();
+  return figure;
+}
+
+/** Shows every step of a guide. Returns the different arrangements that it had, in the window's pixels. */
+async function arrangementsOf(figure: Locator) {
+  const arrangements = await call(figure, async (cluster) => {
+    const { controller, shadowRoot } = cluster;
+    const guide = shadowRoot?.querySelector("raft-guide");
+    const box = (element: Element | null | undefined) => element?.getBoundingClientRect();
+    const found = [];
+    for (const step of controller.state.guide?.lesson.steps.keys() ?? []) {
+      controller.guide.show(step);
+      for (let frame = 0; frame < 6; frame += 1) {
+        await new Promise(requestAnimationFrame);
+      }
+      found.push({
+        width: box(cluster)?.width,
+        stageHeight: box(shadowRoot?.querySelector("raft-stage"))?.height,
+        nextBottom: box(guide?.shadowRoot?.querySelector(".big"))?.bottom,
+        hiddenText: guide && guide.scrollHeight - guide.clientHeight,
+        slideHeight: cluster.closest("section")?.scrollHeight,
+      });
+    }
+    return found;
+  });
+  expect(arrangements.length).toBeGreaterThan(1);
+  return [...new Map(arrangements.map((each) => [JSON.stringify(each), each])).values()];
+}
+
+const guideTag = (attributes: string) =>
+  `<raft-cluster parts="guide" ${attributes}></raft-cluster>`;
+const text = (height: number) => `<div style="height: ${height}px"></div>`;
+const PARTITION = guideTag('scenario="partition"');
+const OWN_CAPTIONS = JSON.stringify({
+  title: "Mine",
+  recording: { scenario: {}, seed: 1 },
+  steps: [{ say: "Look." }, { say: "The replicas wait for their timers. ".repeat(9), at_us: 1000 }],
+});
+const SLIDES_WITH_GUIDE = {
+  "below a heading": `${text(90)}${PARTITION}`,
+  "between texts": `${text(150)}${PARTITION}${text(150)}`,
+  "in a column": `${text(90)}<div style="width: 50%">${PARTITION}</div>`,
+  "with a long caption": `${text(90)}${guideTag(`scenario='${OWN_CAPTIONS}'`)}`,
+};
+
+for (const [name, content] of Object.entries(SLIDES_WITH_GUIDE)) {
+  test(`a guide ${name} keeps one size, fills its slide and shows all its text`, async ({
+    page,
+  }) => {
+    const arrangements = await arrangementsOf(await slideWithGuide(page, content));
+    expect(arrangements).toHaveLength(1);
+    const { slideHeight = 0, nextBottom, hiddenText } = arrangements[0] ?? {};
+    expect(slideHeight).toBeGreaterThan(690);
+    expect(slideHeight).toBeLessThanOrEqual(700);
+    expect(nextBottom).toBeLessThan(700);
+    expect(hiddenText).toBe(0);
+  });
+}
+
+test("a guide on a slide keeps within its author's height", async ({ page }) => {
+  const figure = await slideWithGuide(page, PARTITION);
+  await figure.evaluate((it) => it.style.setProperty("height", "450px"));
+  await expect(figure.locator(".guided")).toHaveJSProperty("scrollHeight", 450);
 });

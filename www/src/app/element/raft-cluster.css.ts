@@ -145,6 +145,17 @@ export const layout = css`
       grid-area: 1 / 1 / 3 / 2;
       border-inline-end: 1px solid var(--_line);
     }
+    /* A slide offers a height; see fit.ts. Unlike a minimum, this strut yields to a height that the host has set. */
+    @media screen {
+      .guided:not([data-only-error])::before {
+        content: "";
+        grid-area: 1 / 1 / -1;
+        overflow: hidden;
+        visibility: hidden;
+        contain: size;
+        contain-intrinsic-height: var(--_guide-height, 0px);
+      }
+    }
     .guided raft-stage {
       grid-area: 1 / 2 / 2 / 3;
     }

@@ -16,7 +16,12 @@ export const fitStyle = `
   [data-fitted=slide] { margin: var(--_below) var(--_beside) 0; transform-origin: bottom; }
   /* A negative margin would pass through a figure's own block, whose unscaled bottom would count as overflow. */
   :where(div:not([hidden]):has(> [data-fitted])) { display: flow-root; }
-  :where([data-fitted=guide]) { font-size: 20px; }
+  /* On a full slide, a guide keeps room for a usual caption and a legible picture, and shrinks as a whole. */
+  :where([data-fitted=guide]) {
+    --_guide-height: max(26em, var(--_free-height, 0px));
+    --_all-captions: grid;
+    font-size: 20px;
+  }
   .pdf-page:has([data-fitted]) { contain: strict; }
   /* Without ?print-pdf, reveal.js prints its slides as running text, and a story's steps follow one another. */
   @media print {

@@ -76,6 +76,7 @@ function fit(slide: HTMLElement, figures: HTMLElement[]): void {
   if (fitted.get(slide) !== measure()) {
     if (figures.length === 1) {
       offerArea(figures[0] as HTMLElement, slide, room);
+      offerHeight(figures[0] as HTMLElement, slide, room);
     }
     magnify(slide, figures, room);
     fitted.set(slide, measure());
@@ -84,6 +85,20 @@ function fit(slide: HTMLElement, figures: HTMLElement[]): void {
   for (const figure of figures) {
     // A canvas needs more pixels now, and no observer reports a transform.
     (figure as Partial<RaftCluster>).refreshTheme?.();
+  }
+}
+
+/** Lets a guide take the height that the rest of its slide leaves. */
+function offerHeight(figure: HTMLElement, slide: HTMLElement, room: number): void {
+  if (kindOf(figure) === "guide") {
+    const { style } = figure;
+    // With a figure as high as the slide, the remainder is the height of everything else.
+    style.setProperty("--_free-height", `${room}px`);
+    style.setProperty("--_scale", "1");
+    style.setProperty("--_below", "0px");
+    const { height, widest } = layOut(figure);
+    const free = room - SPARE_PX - (slide.scrollHeight - height);
+    style.setProperty("--_free-height", `${Math.floor(free / widest)}px`);
   }
 }
 

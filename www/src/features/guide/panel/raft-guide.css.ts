@@ -76,6 +76,20 @@ export const guideStyles = css`
     display: none;
     visibility: hidden;
   }
+  /* On a phone or a slide, the unseen copies of all captions share one cell, so that the longest decides the height. */
+  @media screen {
+    :host([brief]) .words {
+      display: var(--_all-captions, block);
+      grid-template-columns: minmax(0, 1fr);
+    }
+    :host([brief]) .words > div {
+      grid-area: 1 / 1;
+    }
+    .room {
+      display: var(--_all-captions, none);
+      align-content: start;
+    }
+  }
   .room span::before {
     content: attr(data-text);
   }
@@ -284,22 +298,13 @@ export const guideStyles = css`
   @container ${NARROW} {
     :host {
       --_column: var(--_ground);
+      --_all-captions: grid;
       height: 20.5rem;
       max-height: 100%;
       padding-inline: min(1rem, 16px);
     }
     :host([compares]) {
       height: auto;
-    }
-    @media screen {
-      :host([brief]) .words {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-      }
-      :host([brief]) .words > div {
-        display: block;
-        grid-area: 1 / 1;
-      }
     }
     :host([compares]) .words {
       flex: none;
