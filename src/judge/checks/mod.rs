@@ -13,7 +13,7 @@
 //! | [`inferred`], [`fields`] | guesses terms and leaders from messages of an unknown format |
 //! | `diagnosis` | narrows the causes down by the reported states. It knows more than `inferred`, and so runs after it |
 //! | `stepping_back` | recognises a leader that searches a follower's log, which also excuses a delay |
-//! | [`traceback`] | finds an exception in a replica's output |
+//! | [`traceback`], `frames` | finds an exception in a replica's output, and the replica's own frames in it |
 //! | [`compare`] | finds the place where two runs of one seed diverge |
 //! | `findings` | says what passing runs have shown |
 //!
@@ -27,6 +27,7 @@ pub mod compare;
 pub(crate) mod diagnosis;
 pub mod fields;
 mod findings;
+mod frames;
 pub mod inferred;
 pub mod raft;
 pub(crate) mod recorder;

@@ -4,6 +4,7 @@
 
 use raftarium_sentence::sentence;
 
+use super::frames;
 use crate::data::failure::{Cause, Clue, Kind};
 use crate::data::run::{Line, Run};
 use crate::short;
@@ -35,7 +36,7 @@ pub struct Traceback {
     pub at_us: u64,
     /// The line that names the error.
     pub error: String,
-    /// The error and the innermost frames, in the order in which they were printed.
+    /// The error and the replica's innermost frames, in the order in which they were printed.
     pub lines: Vec<String>,
     /// True if the runtime says that nothing caught the error.
     pub is_uncaught: bool,
@@ -148,8 +149,9 @@ fn read<'a>(lines: &[&'a str]) -> Option<Excerpt<'a>> {
     let (&head, rest) = lines.split_first()?;
     let next = rest.first().copied().unwrap_or_default();
     let with_frames = |rest: &[&'a str], is_frame: fn(&str) -> bool| {
-        let frames = rest.iter().copied().take_while(|line| is_frame(line));
-        let shown = [head].into_iter().chain(frames).take(SHOWN_LINES);
+        let stack = &rest[..rest.iter().take_while(|line| is_frame(line)).count()];
+        let own = frames::without_libraries(stack);
+        let shown = [head].into_iter().chain(own).take(SHOWN_LINES);
         Some(Excerpt {
             error: head.to_owned(),
             lines: shown.collect(),
@@ -209,12 +211,12 @@ fn python<'a>(head: &'a str, rest: &[&'a str]) -> Option<Excerpt<'a>> {
         .take(INTERLEAVED_LINES)
         .find(|&place| is_named(&rest[place]))
         .unwrap_or(first);
-    let frames = rest[..end].iter().copied().filter(|line| is_indented(line));
-    let frames: Vec<&str> = frames.collect();
-    let inner = &frames[frames.len().saturating_sub(SHOWN_LINES - 2)..];
+    let stack = rest[..end].iter().copied().filter(|line| is_indented(line));
+    let stack: Vec<&str> = stack.collect();
+    let inner = frames::of_python(&stack, SHOWN_LINES - 2);
     Some(Excerpt {
         error: rest[end].into(),
-        lines: [&[head], inner, &[rest[end]]].concat(),
+        lines: [&[head], &inner[..], &[rest[end]]].concat(),
     })
 }
 
@@ -317,6 +319,122 @@ mod tests {
                 traceback.is_uncaught,
             );
             assert_eq!(seen, (error, lines, is_uncaught), "{traceback:?}");
+        }
+    }
+
+    const JSON_FILES: [&str; 4] = ["__init__", "encoder", "encoder", "encoder"];
+
+    /// Returns the paths that are shown of a traceback in the form of Python 3.11, whose frames have three lines.
+    fn shown_paths(paths: &[String]) -> Vec<String> {
+        let frame = |path| format!("  File \"{path}\", line 7, in f\n    x = g()\n        ^^^\n");
+        let frames: String = paths.iter().map(frame).collect();
+        let text = format!("Traceback (most recent call last):\n{frames}TypeError: a set");
+        let lines = found(&text).expect(&text).lines;
+        let paths = lines.iter().filter_map(|line| line.split('"').nth(1));
+        let paths: Vec<String> = paths.map(String::from).collect();
+        assert_eq!(
+            lines.len(),
+            3 * paths.len() + 2,
+            "a frame is cut: {lines:#?}"
+        );
+        paths
+    }
+
+    #[test]
+    fn pythons_own_frames_give_way_to_the_replicas_in_every_installation() {
+        for library in [
+            "/usr/lib/python3.11/",
+            "/usr/lib64/python3.12/",
+            "/home/al/.pyenv/versions/3.13.0t/lib/python3.13t/",
+            "/home/al/miniconda3/envs/raft/lib/python3.12/",
+            "/home/al/raft/.conda/lib/python3.12/",
+            "/Library/Frameworks/Python.framework/Versions/3.12/lib/python3.12/",
+            "/opt/pypy/lib/pypy3.11/",
+            r"C:\Users\Al Li\AppData\Local\Programs\Python\Python312\Lib\",
+            r"C:\Users\al\anaconda3\envs\raft\Lib\",
+            r"C:\msys64\ucrt64\lib\python3.12\",
+        ] {
+            for own in [
+                ["/home/al/raft/3700kvstore", "/home/al/raft/lib/log.py"],
+                ["/home/al/python3.12/a.py", "/home/al/lib/python3/log.py"],
+                ["/home/al/raft/a.py", "/home/al/Lib/log.py"],
+                [r"C:\raft\src\a.py", r"C:\raft\Lib\log.py"],
+                [r"C:\raft\lib\a.py", r"C:\raft\lib\log.py"],
+                ["<string>", "./lib/log.py"],
+            ] {
+                let mut paths = vec!["<frozen runpy>".into(), format!("{library}threading.py")];
+                paths.extend(own.map(String::from));
+                paths.extend(JSON_FILES.map(|file| format!("{library}json/{file}.py")));
+                paths.push("<frozen codecs>".into());
+                assert_eq!(shown_paths(&paths), own, "{library}");
+            }
+        }
+    }
+
+    #[test]
+    fn installed_packages_get_the_room_that_the_replicas_frames_leave() {
+        for packages in [
+            "/home/al/raft/.venv/lib/python3.12/site-packages/",
+            "/usr/lib/python3/dist-packages/",
+            r"C:\raft\.venv\Lib\site-packages\",
+        ] {
+            let [a, b, c, d] = ["a.py", "b.py", "c.py", "d.py"].map(String::from);
+            let [x, y, z] = ["x", "y", "z"].map(|file| format!("{packages}{file}.py"));
+            let json = String::from("/usr/lib/python3.12/json/encoder.py");
+            let shown = shown_paths(&[&a, &b, &c, &d, &x, &y, &z].map(String::clone));
+            assert_eq!(shown, [b, c, d]);
+            // The replica may itself be installed, and have only its launcher outside.
+            let shown = shown_paths(&[&a, &x, &y, &z, &json, &json].map(String::clone));
+            assert_eq!(shown, [a, y, z]);
+        }
+    }
+
+    #[test]
+    fn a_traceback_without_an_own_frame_keeps_its_innermost_ones() {
+        let paths = JSON_FILES.map(|file| format!("/usr/lib/python3.12/json/{file}.py"));
+        assert_eq!(shown_paths(&paths), paths[1..]);
+        let text =
+            "java.lang.OutOfMemoryError\n\tat java.base/java.lang.Thread.run(Thread.java:840)";
+        assert_eq!(found(text).expect(text).lines.len(), 2);
+    }
+
+    #[test]
+    fn a_frame_that_is_too_long_keeps_its_file() {
+        let text = format!(
+            "Traceback (most recent call last):\n  File \"a.py\", line 3, in f\n{}KeyError: 7",
+            "    x,\n".repeat(20)
+        );
+        let lines = found(&text).expect(&text).lines;
+        assert!(
+            lines[1].contains("a.py") && lines.len() == SHOWN_LINES,
+            "{lines:#?}"
+        );
+    }
+
+    #[test]
+    fn a_deep_library_hides_no_own_frame_in_other_languages() {
+        for (head, library, own) in [
+            (
+                "java.lang.IllegalStateException",
+                "\tat java.base/java.util.stream.Sink.accept(Sink.java:7)\n\
+                 \tat com.google.gson.Gson.fromJson(Gson.java:7)\n",
+                "\tat com.example.Node.read(Node.java:7)\nCaused by: java.io.EOFException",
+            ),
+            (
+                "Unhandled exception. System.Text.Json.JsonException: no end",
+                "   at System.Text.Json.JsonSerializer.Read(Utf8JsonReader& reader)\n",
+                "   at Systems.Node.Read() in /raft/Node.cs:line 7",
+            ),
+            (
+                "fatal error: concurrent map iteration and map write\ngoroutine 7 [running]:",
+                "reflect.(*MapIter).Next(0x1)\n\t/go/src/reflect/value.go:7 +0x1d\n\
+                 encoding/json.mapEncoder.encode(0x1)\n\t/go/src/encoding/json/encode.go:7 +0x1d\n",
+                "raft/encoding.Send(0x1)\n\t/raft/encoding/send.go:7 +0x1d",
+            ),
+        ] {
+            let text = format!("{head}\n{}{own}", library.repeat(12));
+            let shown = found(&text).expect(&text).lines.join("\n");
+            assert_eq!(shown, format!("{head}\n{own}").replace('\t', " "));
         }
     }
 
