@@ -38,7 +38,7 @@ impl Simulator {
             (CourseClue::LedInMinority { node, at }, win.node == by)
         } else {
             // The field `leader` is weaker evidence, because some candidates name themselves in it.
-            let at_us = self.claims.leads_since_us(by)?;
+            let at_us = self.leads_since_us(by)?;
             let cut_us = self
                 .cuts_us(by)
                 .find(|cut_us| (cut_us.start + LATE_VOTES_US..cut_us.end).contains(&at_us))?;
@@ -57,6 +57,17 @@ impl Simulator {
             explanation: Explanation::of(clue, None, &[Cause::VotesMiscounted]),
             explains_get,
         })
+    }
+
+    /// Returns the time since which a replica seems to lead, if it names itself as the leader.
+    pub(super) fn leads_since_us(&self, node: usize) -> Option<u64> {
+        let named_us = self.claims.leads_since_us(node)?;
+        // A replica that already named itself when it asked for votes leads only from its win on.
+        let wins = wins(&self.recorder.run);
+        let win = wins
+            .iter()
+            .rfind(|win| win.node == node && named_us <= win.asked_us);
+        Some(win.map_or(named_us, |win| win.led_us))
     }
 
     /// Returns the periods in which a replica was in the minority of a partition.

@@ -326,7 +326,7 @@ impl Simulator {
                 && operation.answered_by == Some(by)
                 && operation.ended_us > Some(since_us)
         });
-        match self.claims.leads_since_us(by) {
+        match self.leads_since_us(by) {
             _ if has_heard_of_commit || has_committed => &[Cause::EntriesNotApplied],
             Some(led_us) if led_us > since_us => {
                 &[Cause::ReadBeforeApply, Cause::EntriesNotApplied]
@@ -337,7 +337,7 @@ impl Simulator {
 
     /// Returns the causes for a replica that answers gets although it lacks a value that a majority got.
     fn why_answering(&self, by: usize, acknowledged_us: u64) -> &'static [Cause] {
-        match self.claims.leads_since_us(by) {
+        match self.leads_since_us(by) {
             // The datagrams do not show whether the majority kept what it got.
             Some(led_us) if led_us > acknowledged_us => {
                 &[Cause::VotesForOlderLog, Cause::AnswersEarly]

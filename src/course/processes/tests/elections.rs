@@ -1,8 +1,10 @@
 //! Tests what the failure of a wrong get says about the elections before it.
 
+use std::ops::Range;
+
 use super::*;
 use crate::judge::run::Run;
-use Cause::{EntriesNotApplied, ReadBeforeApply, VotesMiscounted};
+use Cause::{AnswersEarly, EntriesNotApplied, ReadBeforeApply, VotesForOlderLog, VotesMiscounted};
 
 /// A message between replicas: its time in milliseconds, its type, its term, and whether its sender names itself as
 /// the leader.
@@ -15,16 +17,27 @@ fn send(simulator: &mut Simulator, from: usize, names_itself: bool, message: Val
     simulator.step(simulator.now_us + 1, Input::Datagram(from, text.as_bytes()));
 }
 
-/// Runs a test file in which a replica, the suspect, broadcasts these messages. Another replica copies each put to all,
-/// and acknowledges it. From `wrong_ms` on, `reader(suspect)` answers a get with nothing.
-fn wrong_get(events: &Value, messages: &[Sent], wrong_ms: u64, reader: fn(usize) -> usize) -> Run {
+/// Runs a test file in which a replica, the suspect, broadcasts these messages. During `puts_ms`, another replica
+/// copies each put to all, and acknowledges it. From `wrong_ms` on, `reader(suspect)` answers a get with nothing.
+fn wrong_get(
+    events: &Value,
+    messages: &[Sent],
+    puts_ms: Range<u64>,
+    wrong_ms: u64,
+    reader: fn(usize) -> usize,
+) -> Run {
     let fields = json!({ "events": events });
     // The seed is fixed, so a first run shows which replica a partition cuts off.
     let mut probe = simulator(&fields);
     probe.step(1_100_000, Input::Clock);
     let faults = &probe.recorder.run.faults;
     let suspect = faults.first().map_or(0, |cut| cut.nodes[0]);
-    let writer = (suspect + 1) % 5;
+    let is_cut_off = |node: &usize| faults.iter().any(|cut| cut.nodes.contains(node));
+    let writer = (1..5)
+        .rev()
+        .map(|step| (suspect + step) % 5)
+        .find(|node| !is_cut_off(node))
+        .unwrap();
     let mut simulator = simulator(&fields);
     let mut messages = messages.iter().peekable();
     while !simulator.is_over() {
@@ -41,7 +54,7 @@ fn wrong_get(events: &Value, messages: &[Sent], wrong_ms: u64, reader: fn(usize)
             let request: Value = text.parse().unwrap();
             let ok =
                 json!({ "dst": request["src"], "type": "ok", "MID": request["MID"], "value": "" });
-            if request["type"] == "put" && now_ms < 900 {
+            if request["type"] == "put" && puts_ms.contains(&now_ms) {
                 let copy = json!({ "dst": BROADCAST, "type": "copy", "entry": request["value"] });
                 send(&mut simulator, writer, true, copy);
                 send(&mut simulator, writer, true, ok);
@@ -53,10 +66,14 @@ fn wrong_get(events: &Value, messages: &[Sent], wrong_ms: u64, reader: fn(usize)
     simulator.verdict().run
 }
 
-/// Returns the failure of a run in which the suspect is in a minority from 1.0 or 1.1 s until 2 s.
+/// Returns the events that put the suspect into a minority from 1.0 or 1.1 s until 2 s.
+fn partition() -> Value {
+    json!([{ "type": "part_hard", "time": 1 }, { "type": "part_end", "time": 2 }])
+}
+
+/// Returns the failure of a run whose puts precede the partition.
 fn after_partition(messages: &[Sent], wrong_ms: u64, reader: fn(usize) -> usize) -> Failure {
-    let events = json!([{ "type": "part_hard", "time": 1 }, { "type": "part_end", "time": 2 }]);
-    let run = wrong_get(&events, messages, wrong_ms, reader);
+    let run = wrong_get(&partition(), messages, 0..900, wrong_ms, reader);
     run.failure.expect("it fails")
 }
 
@@ -85,18 +102,47 @@ fn a_leader_of_a_minority_is_named_first_if_another_replica_answers() {
 }
 
 #[test]
-fn a_candidate_that_names_itself_in_a_minority_gets_a_question() {
-    let messages = [
-        (1_400, "request_vote", 2, true),
-        (2_300, "request_vote", 3, true),
-        (2_310, "append_entries", 3, true),
+fn a_replica_that_names_itself_in_a_minority_gets_a_question() {
+    let shows_no_election: &[Sent] = &[(1_400, "vote_reply", 2, true)];
+    // Its request did not name it, so it may have won long before its first heartbeat.
+    let announces_late: &[Sent] = &[
+        (1_400, "request_vote", 2, false),
+        (1_500, "vote_reply", 2, true),
+        (2_310, "append_entries", 2, true),
     ];
-    let failure = after_partition(&messages, 2_500, |suspect| suspect);
-    assert!(failure.hints()[0].ends_with('?'), "{:?}", failure.hints());
-    assert_eq!(
-        failure.causes,
-        [VotesMiscounted, ReadBeforeApply, EntriesNotApplied]
-    );
+    for messages in [shows_no_election, announces_late] {
+        let failure = after_partition(messages, 2_500, |suspect| suspect);
+        assert!(failure.hints()[0].ends_with('?'), "{:?}", failure.hints());
+        assert_eq!(
+            failure.causes,
+            [VotesMiscounted, ReadBeforeApply, EntriesNotApplied]
+        );
+    }
+}
+
+#[test]
+fn a_candidate_that_names_itself_leads_only_from_its_win_on() {
+    for (puts_ms, causes) in [
+        (0..900, [ReadBeforeApply, EntriesNotApplied]),
+        // The suspect misses these puts while it names itself, and is elected without them.
+        (1_450..1_950, [VotesForOlderLog, AnswersEarly]),
+    ] {
+        for names_itself in [false, true] {
+            let messages = [
+                (1_400, "request_vote", 2, names_itself),
+                (2_300, "request_vote", 3, names_itself),
+                (2_310, "append_entries", 3, true),
+            ];
+            let run = wrong_get(&partition(), &messages, puts_ms.clone(), 2_500, |suspect| {
+                suspect
+            });
+            assert_eq!(
+                run.failure.expect("it fails").causes,
+                causes,
+                "{names_itself}"
+            );
+        }
+    }
 }
 
 #[test]
@@ -122,7 +168,7 @@ fn a_failing_run_notes_its_needless_elections() {
             ]
         };
         let messages: Vec<Sent> = (1..=elections).flat_map(election).collect();
-        let run = wrong_get(&json!([]), &messages, 2_500, |suspect| suspect);
+        let run = wrong_get(&json!([]), &messages, 0..900, 2_500, |suspect| suspect);
         assert!(run.failure.is_some());
         let note = run.notes.iter().find(|it| it.contains("elections began"));
         assert_eq!(note.is_some(), is_noted, "{:?}", run.notes);
