@@ -72,23 +72,38 @@ impl Bug<'_> {
 
     /// Counts the runs of the example's file that have this bug, and the same verdict as the example.
     pub(super) fn runs_like_example(&self) -> usize {
-        let names = if self.is_only_warning() {
+        let own_name = self.file.graded.name.as_str();
+        let names = self.names_like_example().iter();
+        names.filter(|&&name| name == own_name).count()
+    }
+
+    /// Returns the name of each other file in which this bug has the same verdict as in the example.
+    pub(super) fn files_like_example(&self) -> Vec<&str> {
+        distinct_except(self.names_like_example(), &[&self.file.graded.name])
+    }
+
+    /// Returns the name of each file in which this bug causes only warnings, although it fails the example.
+    pub(super) fn files_only_warned(&self) -> Vec<&str> {
+        distinct_except(&self.warned, self.names_like_example())
+    }
+
+    /// Returns the file's name for each run with the same verdict as the example.
+    fn names_like_example(&self) -> &[&str] {
+        if self.is_only_warning() {
             &self.warned
         } else {
             &self.failed
-        };
-        let own_name = self.file.graded.name.as_str();
-        names.iter().filter(|&&name| name == own_name).count()
-    }
-
-    /// Returns the name of each file with this bug, except for the example's.
-    pub(super) fn other_files(&self) -> Vec<&str> {
-        let mut names = Vec::new();
-        for &name in self.failed.iter().chain(&self.warned) {
-            if name != self.file.graded.name && !names.contains(&name) {
-                names.push(name);
-            }
         }
-        names
     }
+}
+
+/// Returns each name once, except for the excluded ones.
+fn distinct_except<'a>(names: &[&'a str], excluded: &[&str]) -> Vec<&'a str> {
+    let mut distinct = Vec::new();
+    for name in names {
+        if !excluded.contains(name) && !distinct.contains(name) {
+            distinct.push(*name);
+        }
+    }
+    distinct
 }

@@ -4,7 +4,7 @@
 //! with a heading such as:
 //!
 //! ```text
-//! crash-1, 2 of 5 runs: seed 3 fails: Nothing was stored (also in crash-2)
+//! crash-1, 2 of 5 runs: seed 3 fails: Nothing was stored (also in crash-2; a warning in crash-3)
 //! ```
 
 use raftarium::judge::failure::{Clue, Failure};
@@ -37,9 +37,16 @@ fn add_heading(bug: &Bug, text: &mut Text) {
         text.paint(BAD, &format!("{run} fails"))
     };
     let title = &bug.example.failure.title;
-    let also = match &bug.other_files()[..] {
-        [] => String::new(),
-        others => format!(" (also in {})", name_files(others)),
+    let (alike, warned) = (bug.files_like_example(), bug.files_only_warned());
+    let also = match (&alike[..], &warned[..]) {
+        ([], []) => String::new(),
+        (_, []) => format!(" (also in {})", name_files(&alike)),
+        ([], _) => format!(" (a warning in {})", name_files(&warned)),
+        _ => format!(
+            " (also in {}; a warning in {})",
+            name_files(&alike),
+            name_files(&warned)
+        ),
     };
     text.wrap(HANGING_INDENT, &format!("{verdict}: {title}{also}"));
 }
@@ -72,4 +79,65 @@ fn position_of_best(clues: &[Clue]) -> usize {
     }
     // Otherwise take the first clue that quotes a message, or else the very first.
     clues.iter().position(Failing::is_quoted).unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::{Path, PathBuf};
+
+    use raftarium::course::{Choice, Table};
+    use raftarium::judge::Run;
+
+    use super::super::bugs::distinct;
+    use super::super::results::FileResults;
+    use super::*;
+    use crate::cli::course::add;
+
+    /// Returns a file whose runs fail or warn this often, all for the same cause.
+    fn file(name: &str, failures: usize, warnings: usize) -> FileResults {
+        let mut table = Table::new(&[Choice::default()], None).unwrap();
+        let path = Path::new("src/course/shipped/010-simple-reads.json");
+        assert!(add(&mut table, path, name).is_ok());
+        let graded = table.lines()[0].clone();
+        let mut file = FileResults::new(graded, PathBuf::new(), PathBuf::new());
+        let failure = Failure {
+            title: "Slow".into(),
+            ..Failure::default()
+        };
+        let run = Run {
+            failure: Some(failure.clone()),
+            warning: Some(failure),
+            ..Run::default()
+        };
+        file.failures
+            .extend((0..failures).filter_map(|_| Failing::of(&run)));
+        file.warnings
+            .extend((0..warnings).filter_map(|_| Failing::of_warning(&run)));
+        file
+    }
+
+    #[test]
+    fn a_heading_distinguishes_files_that_fail_from_files_with_a_warning() {
+        // Each pair counts the failures and the warnings of the files a, b and c.
+        for (counts, end) in [
+            ([(1, 0), (0, 1), (0, 0)], "fails: Slow (a warning in b)"),
+            (
+                [(0, 1), (1, 0), (2, 0)],
+                "fails: Slow (also in c; a warning in a)",
+            ),
+            ([(1, 1), (1, 1), (0, 0)], "fails: Slow (also in b)"),
+            ([(1, 1), (0, 0), (0, 0)], "fails: Slow"),
+            (
+                [(0, 1), (0, 2), (0, 1)],
+                "passes with a warning: Slow (also in b, c)",
+            ),
+        ] {
+            let files: Vec<FileResults> = (["a", "b", "c"].into_iter().zip(counts))
+                .map(|(name, (failures, warnings))| file(name, failures, warnings))
+                .collect();
+            let mut text = Text::plain();
+            add_heading(&distinct(&files)[0], &mut text);
+            assert!(text.to_string().trim_end().ends_with(end), "{text}");
+        }
+    }
 }
