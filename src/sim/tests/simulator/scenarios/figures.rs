@@ -66,21 +66,25 @@ fn a_lost_entry_is_sent_until_every_follower_has_it() {
             .collect()
     };
     let at = |caption| at_caption("lost-append", caption);
+    // A caption comes after its loss, when the lost message is no longer in flight.
+    let at_time = |at_us| {
+        let mut show = Show::of("lost-append");
+        show.at(at_us);
+        show
+    };
     let [r1, r2, r3] = [R1, R2, R3].map(Endpoint::Replica);
     assert_eq!(
-        in_flight(at(1)),
+        in_flight(at_time(280_000)),
         [(AppendEntries, r2, LOST), (AppendEntries, r3, LOST)]
     );
     // The gallery says that this heartbeat is empty, unlike that of the paper's Figure 2.
-    let mut show = at(2);
-    show.at(475_000);
     assert_eq!(
-        in_flight(show),
+        in_flight(at_time(475_000)),
         [(Heartbeat, r2, !LOST), (Heartbeat, r3, !LOST)]
     );
     assert_eq!(in_flight(at(3)), [(AppendRejected, r1, !LOST); 2]);
     assert_eq!(
-        in_flight(at(4)),
+        in_flight(at_time(490_000)),
         [(AppendEntries, r2, !LOST), (AppendEntries, r3, LOST)]
     );
     assert_eq!(answers(&at(6)), [Answer::Written]);
