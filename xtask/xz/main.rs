@@ -20,6 +20,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     options.lzma_options.lc = 4;
     options.lzma_options.pb = 0;
     options.lzma_options.nice_len = 273;
+    // Each reader's page keeps the whole dictionary in memory, and the shipped module fits into this one.
+    options.lzma_options.dict_size = options.lzma_options.dict_size.min(4 << 20);
     let mut writer = XzWriter::new(Vec::new(), options)?;
     writer.write_all(&fs::read(file)?)?;
     Ok(fs::write(format!("{file}.xz"), writer.finish()?)?)
