@@ -78,7 +78,7 @@ fn allowed_instead(name: &str, value: &str) -> Option<String> {
             LEVELS.into(),
         ),
         "layout" => (is_among(&word, LAYOUTS), LAYOUTS.into()),
-        "poster" => (
+        "poster" | "data-poster" => (
             is_time(value),
             "seconds as the clock shows them, such as 0.332".into(),
         ),

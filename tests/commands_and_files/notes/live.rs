@@ -149,6 +149,8 @@ fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
         ("layout=row", "rows"),
         ("poster=332ms", "such as 0.332"),
         ("poster=-1", "such as 0.332"),
+        ("data-poster=0,332", "data-poster=\"0,332\" is not valid"),
+        ("poster=332ms data-poster=0.332", " poster=\"332ms\""),
         ("parts='ring log'", "logs"),
         ("seed=-1", "integer"),
         ("paused=false", "remove"),
@@ -167,7 +169,7 @@ fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
         assert!(said.contains(advice), "{said}");
     }
     let valid = r#"<raft-cluster level=Steps controls speed=.5 seed={seed} parts="ring, logs" paused="" lang=zh-CN
-poster="0.332 s" scenario='{"story": "R1&#39;s log"}'></raft-cluster>
+poster="0.332 s" data-poster=1472 scenario='{"story": "R1&#39;s log"}'></raft-cluster>
 
 ```html
 <raft-cluster scenario='{"story": "R1's log"}'>
