@@ -14,7 +14,7 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { argv, env, exit } from "node:process";
+import { argv, env, exit, platform } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { launchBrowser } from "./browser.mjs";
@@ -26,6 +26,7 @@ import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
 import { checkLicences } from "./licences.mjs";
+import { codeIsAccessible, keepsArrowKeys, linksArriveInWebKit, printsHeadingsWithFigures } from "./manual.mjs";
 import { matchesProgram } from "./node-command.mjs";
 import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
@@ -159,10 +160,16 @@ const SYSTEMS = {
     },
     pages: ["docs/ten-minutes.html"],
     files: ["docs/cluster.html"],
-    async more(browser, address) {
+    async more(browser, address, site) {
       await showsFiveFigures(browser, address);
       await hasBuiltFigures(browser, address);
+      await codeIsAccessible(browser, address);
+      await keepsArrowKeys(browser, address);
+      await printsHeadingsWithFigures(await sharedFirefox(), address);
+      // Only Linux has a WebKit that the tests can drive.
+      if (platform === "linux") await linksArriveInWebKit(address, site);
     },
+    firefox: true,
   },
   // Moodle and Canvas strip scripts from a page, so only the cluster in a frame remains.
   lms: {
@@ -242,7 +249,8 @@ const SYSTEMS = {
     needs: "python",
     build(site) {
       put(site, "raftarium.js");
-      run(site, pandoc(), "--standalone", "--embed-resources", "lecture.md", "--output", "lecture.html");
+      // pandoc 3 only warns of an attribute that it takes for the address of a missing file.
+      run(site, pandoc(), "--standalone", "--embed-resources", "--fail-if-warnings", "lecture.md", "--output", "lecture.html");
       // The script is now embedded in the page.
       rmSync(join(site, "raftarium.js"));
     },
@@ -883,7 +891,7 @@ async function takesDropsOnItselfOnly(browser, address) {
 /** The systems share one Firefox, because starting it costs more than a visit. */
 let firefox;
 
-async function inFirefox(address, name) {
+async function sharedFirefox() {
   assert.ok(env.RAFTARIUM_FIREFOX, "`cargo xtask test embeds` sets RAFTARIUM_FIREFOX");
   const { launch } = createRequire(join(here, "../../www/package.json"))("puppeteer-core");
   firefox ??= await launch({
@@ -891,7 +899,11 @@ async function inFirefox(address, name) {
     executablePath: env.RAFTARIUM_FIREFOX,
     headless: true,
   });
-  const page = await firefox.newPage();
+  return firefox;
+}
+
+async function inFirefox(address, name) {
+  const page = await (await sharedFirefox()).newPage();
   try {
     await page.goto(address);
     assert.deepEqual(JSON.parse(await page.evaluate(ASK)), FINE);

@@ -51,6 +51,7 @@ export class HeldHeight implements Observer {
   #hold(): void {
     const frame = this.#host.renderRoot.querySelector<HTMLElement>(".laboratory, .guided");
     if (frame) {
+      this.#states.delete("awaited");
       this.#size = { width: this.#host.clientWidth, height: this.#host.clientHeight };
       frame.style.setProperty("--_held-height", getComputedStyle(frame).height);
       this.#states.add("held");

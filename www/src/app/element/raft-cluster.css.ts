@@ -194,6 +194,10 @@ export const layout = css`
 
   /* See held-height.ts. */
   @media screen {
+    /* The element is empty for a moment before each of its first two renderings, which would move a scrolled page. */
+    :host(:state(awaited)) {
+      height: 31em;
+    }
     /* Until its first step is known, a lesson has a usual height, unless the host has set one. */
     .guided[data-waiting] {
       contain: size;

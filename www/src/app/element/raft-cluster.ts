@@ -84,7 +84,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare parts: string | null;
   /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
   declare layout: string | null | undefined;
-  /** The moment that an unplayed figure shows and prints, in seconds as the clock shows them, such as `0.332`. */
+  /** The moment that an unplayed figure shows and prints, in seconds, such as `0.332417`. */
   declare poster: string | number | null | undefined;
   declare theme: "light" | "dark" | undefined;
   /** @internal */
@@ -512,9 +512,11 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   async #download(): Promise<void> {
+    this.#states.add("awaited");
     await turnToDownload(this);
     PLAYER_MODULE.prefetch();
     const { ClusterView, HeldHeight } = await CLUSTER_VIEW.loadOrReport((error) => {
+      this.#states.delete("awaited");
       this.#failure = inLanguageOf(this, () => notLoadedText(error));
       this.requestUpdate();
       const detail: Failure = { message: inEnglish(() => notLoadedText(error)), code: "core" };
@@ -525,6 +527,8 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.#begin(new ClusterView(this));
       this.controller.observe(new HeldHeight(this, this.#states));
     }
+    // By then the parts have rendered.
+    requestAnimationFrame(() => this.#states.delete("awaited"));
   }
 
   #begin(view: ClusterView): void {
