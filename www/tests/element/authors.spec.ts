@@ -209,6 +209,17 @@ test("a mistake in a tag is named once", async ({ page }) => {
   expect(warnings.join()).toContain("none, play, steps, all");
   expect(await call(cluster, ({ speed, paused }) => [speed, paused])).toEqual([0.1, true]);
 
+  warnings.length = 0;
+  await rehost(page, '<raft-cluster data-poster="0,332" paused></raft-cluster>');
+  await rehost(page, '<raft-cluster level="steps" data-poster="1472" paused></raft-cluster>');
+  await expect
+    .poll(() => warnings)
+    .toEqual(
+      [`data-poster="0,332" is not valid`, `data-poster="1472" can't be reached`].map((text) =>
+        expect.stringContaining(text),
+      ),
+    );
+
   for (const [attributes, advice] of [
     ['scenario="my-run.json"', "file's text"],
     [`scenario='{"story": "R1's log is hidden from us."}'`, "&#39;"],

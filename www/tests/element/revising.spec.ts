@@ -155,16 +155,62 @@ test("a pasted picture stays until the run changes, or its box is ticked anew", 
 test("a pasted poster is kept, and “Include a picture” draws its moment", async ({ page }) => {
   const { dialog, code, paste } = await openDialog(page);
   const system = dialog.getByRole("combobox");
-  await paste('<raft-cluster scenario="partition" level="steps" poster="0.345" paused>');
-  await system.selectOption("iframe");
-  await paste(await code.inputValue());
+  const tag = (posters: string) =>
+    `<raft-cluster scenario="partition" level="steps" ${posters} paused>`;
+  for (const posters of [
+    'poster="0.345"',
+    'poster="0.1" data-poster="0.345"',
+    'data-poster="0.1" poster="0.345"',
+  ]) {
+    await paste(tag(posters));
+    expect(await code.inputValue()).toContain(tag('data-poster="0.345"'));
+  }
+  for (const [name, written] of [
+    ["npm", '("poster", "0.345")'],
+    ["iframe", "&amp;poster=0.345"],
+  ] as const) {
+    await system.selectOption(name);
+    expect(await code.inputValue()).toContain(written);
+    await paste(await code.inputValue());
+  }
   await system.selectOption("html");
   await dialog.getByLabel("Include a picture").check();
-  await expect(code).toHaveValue(/poster="0.345".*at 0.345 s.*cut off/s);
+  await expect(code).toHaveValue(/ data-poster="0.345".*at 0.345 s.*cut off/s);
   await dialog.getByLabel(words.kinds.captions).check();
-  await expect(code).toHaveValue(/poster="0.345".*at 0.345 s.*cut off/s);
+  await expect(code).toHaveValue(/ data-poster="0.345".*at 0.345 s.*cut off/s);
   await dialog.getByLabel(words.kinds.moment).check();
   await expect(code).toHaveValue(/^(?!.*at 0.345 s).*<svg/s);
+});
+
+test("a button makes the paused moment the poster, to the microsecond", async ({ page }) => {
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const button = dialog.getByRole("button", { name: /as the poster$/ });
+  const pauseAt = async (us: number) => {
+    await page.keyboard.press("Escape");
+    await goTo(cluster, us);
+    await use(cluster, "Embed");
+  };
+  await paste('<raft-cluster scenario="partition" level="steps" data-poster="0.345" paused>');
+  await dialog.getByRole("combobox").selectOption("html");
+  await dialog.getByLabel("Include a picture").check();
+  await paste(await code.inputValue());
+  await pauseAt(290_412);
+  await button.press("Enter");
+  await expect(button).toBeFocused();
+  await expect(dialog.getByText("The poster is at 0.290 s.")).toBeVisible();
+  // The choice outlasts the dialog, and replaces a pasted picture.
+  await pauseAt(100_000);
+  for (const kind of [words.kinds.captions, words.kinds.start]) {
+    await dialog.getByLabel(kind).check();
+    expect(await code.inputValue(), kind).toMatch(/ data-poster="0.290412".*at 0.290 s/s);
+  }
+  await dialog.getByLabel(words.kinds.moment).check();
+  await expect(button).toHaveCount(0);
+
+  await paste('<raft-cluster scenario="partition" poster="3600" data-poster={mine}>');
+  await expect(dialog.getByText("too far from the start")).toBeVisible();
+  await button.click();
+  await expect(code).toHaveValue(/"partition" data-poster="0.\d+">/);
 });
 
 test("a changed view reaches the code of a pasted figure", async ({ page }) => {

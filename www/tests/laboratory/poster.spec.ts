@@ -1,6 +1,10 @@
 /** A figure's poster, its counter and its button that heals. `tests/element/poster.spec.ts` has the attribute and print. */
+
+import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { RaftPartition } from "../../src/cluster/stage/raft-partition.js";
+import type { RaftStage } from "../../src/cluster/stage/raft-stage.js";
+import { StageInput } from "../../src/cluster/stage/stage-input.js";
 import { COMMANDS, RESTART_FIGURE } from "../../src/model/core/commands.js";
 import type { Controller } from "../../src/model/core/controller.js";
 import { posterUsIn } from "../../src/model/core/poster.js";
@@ -121,6 +125,43 @@ test("a link's moment wins over a poster, and a time beyond the bound is ignored
   expect(shownUs(figure(posterUsIn("9".repeat(30))))).toBe(0);
 });
 
+test("a poster that the run does not reach is reported once", () => {
+  const reports = (us: number, source: string) => {
+    const lab = figure(undefined, source);
+    let count = 0;
+    lab.controller.poster.notReached = () => count++;
+    lab.controller.poster.chosenUs = () => us;
+    for (let frame = 0; frame < 2; frame += 1) {
+      lab.controller.redraw();
+      lab.drawFrame();
+    }
+    return count;
+  };
+  const allCrash = JSON.stringify({
+    replicas: 1,
+    actions: [{ at_us: 1, do: { crash: { replica: 1 } } }],
+  });
+  expect([reports(POSTER_US, SCENARIO), reports(POSTER_US, allCrash)]).toEqual([0, 0]);
+  // The second run stops at a broken property.
+  expect([reports(1472e6, SCENARIO), reports(60e6, "votes-twice")]).toEqual([1, 1]);
+});
+
+test("a message in a poster has its menu, as a replica has", () => {
+  for (const kind of ["message", "replica"] as const) {
+    const { controller } = figure(345_000, "partition");
+    const [message] =
+      controller.shown.run?.look((world) => readMessages(world.messages(), 1)) ?? [];
+    const subject = { kind, id: kind === "message" ? Number(message?.id) : 1 };
+    const host = { controller } as RaftStage;
+    new StageInput(
+      host,
+      () => undefined,
+      () => ({}) as HTMLCanvasElement,
+    ).turnTo(subject);
+    expect([controller.state.opened, controller.run?.now.at_us]).toEqual([subject, 345_000]);
+  }
+});
+
 test("with another seed, a poster shows its moment without the captions", () => {
   const lab = figure(POSTER_US);
   lab.controller.session.open(SCENARIO, 2);
@@ -141,6 +182,13 @@ test("a figure counts its captions, and has no button that heals while they run"
   lab.apply({ crash: { replica: 1 } });
   lab.goTo(POSTER_US + 1000);
   expect([counter(), buttons()]).toEqual([[], expect.stringContaining("Heal all links")]);
+
+  // At the end, “Start again” takes the counter's place.
+  const ended = figure(undefined);
+  transcript(ended, COMMANDS.stepForward.run);
+  const line = ended.render(RaftNarratorLine);
+  expect([ended.controller.state.line?.captionNumber, textsIn(line, ".counter")]).toEqual([3, []]);
+  expect(textIn(line)).toContain("Start again");
 
   lab.controller.narrator.room = { line: "reserved" };
   lab.open(SCENARIO, POSTER_US);

@@ -10,9 +10,10 @@ import { defineParts, type Elements } from "../../cluster/ui/define.js";
 import { keepFocusIn } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
-import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
+import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
+import { isLesson } from "../../model/core/world/is-lesson.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
@@ -95,6 +96,7 @@ export class ClusterView implements ReactiveController {
     this.figure = new StillPicture(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
+    controller.poster.notReached = () => this.mistakes.posterNotReached(host.poster);
     this.#width = new Width(host);
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);

@@ -7,6 +7,7 @@ import { givenTranslations, matching } from "../../base/languages/translations.j
 import { posterUsIn } from "../../model/core/poster.js";
 import { SPEED_MAX, SPEED_MIN } from "../../model/core/speed.js";
 import { LAYOUTS } from "../../model/core/state.js";
+import { EVENTS_MAX } from "../../model/core/world/copies.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import { CONTROLS, LABORATORY } from "./options.js";
 
@@ -26,8 +27,16 @@ export class Mistakes {
     const text = String(value ?? "");
     const allowed = text && allowedInstead(name, text);
     if (allowed) {
-      this.#warn(`${name}="${text}" is not valid. Allowed: ${allowed}.`);
+      this.#warn(`${this.#asWritten(name, text)} is not valid. Allowed: ${allowed}.`);
     }
+  }
+
+  /** Warns of a poster whose moment the element can't show. Only running the scenario can find that. */
+  posterNotReached(value: unknown): void {
+    const poster = this.#asWritten("poster", String(value));
+    this.#warn(
+      `${poster} can't be reached. The run stops earlier, or needs ${EVENTS_MAX} events or more for this many seconds.`,
+    );
   }
 
   /** Returns and logs advice on a source that can't be opened, if the core's own error would mislead. */
@@ -51,6 +60,11 @@ export class Mistakes {
     if (isCutOff(this.#host)) {
       this.#host.hidden = false;
     }
+  }
+
+  #asWritten(name: string, text: string): string {
+    const isData = name === "poster" && this.#host.getAttribute("data-poster") === text;
+    return `${isData ? "data-poster" : name}="${text}"`;
   }
 
   #warn(message: string): string {

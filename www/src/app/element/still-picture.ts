@@ -7,7 +7,7 @@ import { isSimulationError } from "../../base/wasm/errors.js";
 import { CORE, enterCore, isLink, openLink, plain, shippedTitles } from "../../base/wasm/load.js";
 import { COLUMN_WIDTH, layoutOf, stillOfPoster, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
-import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
+import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Controller } from "../../model/core/controller.js";
 import { posterUsIn } from "../../model/core/poster.js";
 import type { StageMode, State } from "../../model/core/state.js";
@@ -16,6 +16,7 @@ import { actionsIn } from "../../model/core/time/action-count.js";
 import { inCopy } from "../../model/core/world/copies.js";
 import { copyAt } from "../../model/core/world/copy-at.js";
 import { endOfPlotUs } from "../../model/core/world/end-of-plot.js";
+import { isLesson } from "../../model/core/world/is-lesson.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { defaultTheme, type Theme } from "../../picture/canvas/palette.js";
 import { asSvgElement, type Still, themeAt } from "../../picture/canvas/still.js";
@@ -42,6 +43,8 @@ export class StillPicture implements ReactiveController, Observer {
   readonly #printout: Printout;
   /** True once the reader or a script has acted, gone back, or left the first step. */
   #isMomentChosen = false;
+  /** True once the reader or a script has acted, so that the run may never get to the poster's picture. */
+  #hasActed = false;
 
   /** `partsIn` returns the parts that the element's stage has in a view, outside the guide. */
   constructor(
@@ -69,6 +72,7 @@ export class StillPicture implements ReactiveController, Observer {
 
   leaving(): void {
     this.#isMomentChosen = false;
+    this.#hasActed = false;
   }
 
   stateChanged(before: State, after: State): void {
@@ -77,7 +81,8 @@ export class StillPicture implements ReactiveController, Observer {
       const hasMoved = after.guide
         ? after.guide.at > 0 && after.guide !== before.guide
         : (after.branches?.now.at_us ?? 0) < (before.branches?.now.at_us ?? 0);
-      this.#isMomentChosen ||= hasMoved || actionsIn(after) > actionsIn(before);
+      this.#hasActed ||= actionsIn(after) > actionsIn(before);
+      this.#isMomentChosen ||= hasMoved || this.#hasActed;
     }
   }
 
@@ -128,7 +133,8 @@ export class StillPicture implements ReactiveController, Observer {
       return this.#controller.session.peek((run, isNew) => {
         const { sharing, state } = this.#controller;
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
-        const outcome = this.#isUnplayed(run, isNew) ? this.#outcomeOf(run, shown) : undefined;
+        const printsOutcome = this.#isUnplayed(run, isNew) || this.#hasEndedWithPoster;
+        const outcome = printsOutcome ? this.#outcomeOf(run, shown) : undefined;
         this.#mark("outcome", outcome !== undefined);
         return outcome ?? this.#presentOf(run, shown);
       });
@@ -162,6 +168,12 @@ export class StillPicture implements ReactiveController, Observer {
     return hasBetterMoment && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
   }
 
+  /** The tag's paragraph describes the poster, and no reader has chosen the moment at which a figure ends. */
+  get #hasEndedWithPoster(): boolean {
+    const { hasEnded = false } = this.#controller.state;
+    return hasEnded && !this.#hasActed && this.#posterUs !== undefined;
+  }
+
   #presentOf(run: RunningWorld, state: State): Node {
     const stage = this.#stage;
     const describe = stage?.director?.still(stage.drawing?.look);
@@ -189,7 +201,9 @@ export class StillPicture implements ReactiveController, Observer {
     if (shownSteps.some(({ task }) => task)) {
       return undefined;
     }
-    const poster = this.#posterUs === undefined ? undefined : copyAt(run, this.#posterUs);
+    const posterUs = this.#posterUs;
+    const poster =
+      posterUs === undefined ? undefined : this.#controller.poster.copyOf(run, posterUs);
     const copy = poster ?? copyAtEnd(run, Boolean(lesson));
     if (!copy) {
       return undefined;
@@ -199,7 +213,7 @@ export class StillPicture implements ReactiveController, Observer {
         ? subjectParts(steps.at(-1)?.layout ?? layoutOf(state), true)
         : this.#partsIn(state.stageMode);
       const options = { parts, title: lesson ? lesson.title : undefined, ...this.#paper() };
-      if (poster && !isGuided && !lesson) {
+      if (poster && !isGuided) {
         const { picture, caption } = stillOfPoster(copy, asOpened(state, run), options);
         return this.#page(picture, caption ?? captionOf(run, false));
       }

@@ -144,6 +144,12 @@ export function takesPicture(system: System): boolean {
   return !["iframe", "sandbox", "jupyter", "npm"].includes(system);
 }
 
+/** Gives an attribute another name. If both names occur, the later value wins, as in the element. */
+export function renamed(attributes: Attributes, from: string, to: string): Attributes {
+  const entries = Object.entries(attributes);
+  return Object.fromEntries(entries.map(([name, value]) => [name === from ? to : name, value]));
+}
+
 function translationFiles(language: string | undefined): string[] {
   return language ? [`raftarium.${language}.js`] : [];
 }
@@ -165,7 +171,9 @@ function tag(system: System, embedding: Embedding): string {
   const paragraph = content ?? (figure && !lesson ? "" : `<p>${about}</p>`);
   const run: Attributes = scenario ? { scenario } : { link };
   const expressions = (system === "mdx" && embedding.expressions) || [];
-  const options = [written(optionsOf(embedding, true), system), ...expressions].join(" ");
+  // pandoc takes `poster` for a file's address.
+  const named = renamed(optionsOf(embedding, true), "poster", "data-poster");
+  const options = [written(named, system), ...expressions].join(" ");
   const attributes = lesson
     ? `${options} scenario='${lessonAttribute(link, lesson)}'`
     : `${written(run, system)}${options}`;

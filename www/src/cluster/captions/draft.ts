@@ -181,7 +181,7 @@ export class Draft {
   }
 
   /** Gives each step the suggestion that it was written for, if there is one. */
-  #entriesOf({ steps, actions, lesson }: Given): Entry[] {
+  #entriesOf({ steps, actions, lesson, isNarrated }: Given): Entry[] {
     const changeUs = this.#changeUs;
     const free = new Set(this.#suggested.filter(({ at_us }) => at_us < changeUs));
     return steps.map((given, index) => {
@@ -192,7 +192,7 @@ export class Draft {
       const beginsStep = ({ from_us = Infinity, at_us }: Caption) =>
         Math.max(from_us, previousUs) === beginUs && at_us >= previousUs && at_us <= endUs;
       const subject =
-        (lesson && !step.on ? [...free].find(beginsStep) : undefined) ??
+        (lesson && !isNarrated && !step.on ? [...free].find(beginsStep) : undefined) ??
         [...free].find((it) => (isEnd(it) ? it.text === step.say : it.at_us === endUs));
       if (subject) {
         free.delete(subject);
@@ -201,7 +201,7 @@ export class Draft {
       return {
         key: subject?.key ?? `given ${index}`,
         at_us,
-        ...(lesson && { given }),
+        ...((lesson || isNarrated) && { given }),
         ...(restUs !== undefined && { restUs }),
         ...(step.from_us !== undefined && { from_us: step.from_us }),
         text: step.say ?? "",

@@ -11,11 +11,14 @@ import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { fallbackPicture, fallbackPoster, layoutOf } from "../stage/picture.js";
 import { type Draft, firstDifferenceUs } from "./draft.js";
 import { lessonIn, recordingOf } from "./given.js";
-import { stepsOf } from "./moments.js";
-import type { Original } from "./work.js";
+import { narratedStepsOf, stepsOf } from "./moments.js";
+import type { Original, Project } from "./work.js";
 
 /** These attributes say how a figure is played, which differs with and without own captions. */
 const PLAYBACK = ["parts", "level", "controls", "paused"];
+/** Without `parts`, a lesson would open in the guide. */
+const FIGURE_PARTS = "ring logs stores";
+const POSTER_EXPRESSION = /^(data-)?poster=/;
 
 export function aboutRun(run: RunningWorld): string {
   const { title, timing } = run.scenario;
@@ -44,18 +47,23 @@ function withLayout<T extends Step | Attributes>(fields: T, layout: Step["layout
 
 /** The embeddings of a run, as it was at one moment. */
 export class Embeddings {
+  /** False for a lesson with tasks, whose poster could give an answer away. */
+  readonly takesPoster: boolean;
+  /** The time of the chosen poster, or else of the pasted one. */
+  readonly posterUs: number | undefined;
+  readonly #chosenPoster: Attributes | undefined;
   readonly #original: Original | undefined;
   readonly #recording: Recording;
   readonly #fragment: string;
   readonly #about: string;
   readonly #picture: string;
-  /** The picture of the pasted tag's `poster`. */
+  /** The poster's picture. */
   readonly #poster: string | undefined;
   readonly #layout: Step["layout"];
   /** True if the author has chosen another view since the figure was pasted. */
   readonly #hasNewView: boolean;
 
-  constructor(controller: Controller, run: RunningWorld, original: Original | undefined) {
+  constructor(controller: Controller, run: RunningWorld, { original, posterUs }: Project) {
     this.#original = original;
     this.#recording = run.enter((world) => world.recording());
     this.#fragment = controller.sharing.address()?.fragment ?? "";
@@ -63,9 +71,12 @@ export class Embeddings {
     const lesson = original && lessonIn(original.source);
     const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
     this.#picture = fallbackPicture(run, controller.state, exerciseTitle);
-    const posterUs = posterUsIn(original?.attributes?.poster);
-    if (posterUs !== undefined && exerciseTitle === undefined) {
-      this.#poster = fallbackPoster(run, controller.state, posterUs);
+    this.takesPoster = exerciseTitle === undefined;
+    // The clock cuts off the microseconds, and with them the event at which the run has paused.
+    this.#chosenPoster = posterUs === undefined ? undefined : { poster: String(posterUs / 1e6) };
+    this.posterUs = posterUs ?? posterUsIn(original?.attributes?.poster);
+    if (this.posterUs !== undefined && this.takesPoster) {
+      this.#poster = fallbackPoster(run, controller.state, this.posterUs);
     }
     this.#layout = layoutOf(controller.state);
     this.#hasNewView = original !== undefined && original.stageMode !== controller.state.stageMode;
@@ -74,6 +85,11 @@ export class Embeddings {
   /** The picture that the figure had, if it still belongs to the run. */
   get pastedPicture(): string | undefined {
     return this.#isUnchanged ? this.#original?.picture : undefined;
+  }
+
+  /** False if the poster is so far from the start that the element would ignore it. */
+  get reachesPoster(): boolean {
+    return this.#poster !== undefined;
   }
 
   atMoment(): Embedding {
@@ -94,17 +110,26 @@ export class Embeddings {
 
   withCaptions(draft: Draft): Embedding {
     const kept = draft.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
-    const steps = stepsOf(kept, this.#layout).map((step) =>
-      this.#hasNewView && this.#layout ? withLayout(step, this.#layout) : step,
-    );
-    const given = draft.given?.lesson;
+    const { lesson: given, isNarrated = false } = draft.given ?? {};
+    const steps = isNarrated
+      ? narratedStepsOf(kept, this.#recording.interventions ?? [])
+      : stepsOf(kept, this.#layout).map((step) =>
+          this.#hasNewView && this.#layout ? withLayout(step, this.#layout) : step,
+        );
+    const title = draft.title ?? words.usual_title;
     // The link to a changed run has the lesson's rules, and must not have its old captions.
     const { recording, rules, ...others } = given ?? {};
-    const scenario = given ? recordingOf(given).scenario : this.#recording.scenario;
-    const fields = draft.isAsGiven && given ? given : others;
-    const lesson = { ...fields, title: draft.title ?? words.usual_title, steps };
+    const played = given ? recordingOf(given).scenario : this.#recording.scenario;
+    // The narrator's line has the run's title. Under a new title, the link would spell out the old captions.
+    const isRetitled = isNarrated && translated(played.title ?? "") !== title;
+    const scenario = isRetitled ? { ...played, title, story: "" } : played;
+    const fields = draft.isAsGiven && given && !isRetitled ? given : others;
+    const lesson = { ...fields, title, steps };
+    const common = this.#common(!isNarrated);
+    const parts = common.attributes.parts ?? FIGURE_PARTS;
     return {
-      ...this.#common(true),
+      ...common,
+      ...(isNarrated && { attributes: { ...common.attributes, parts } }),
       link: this.#startLink({ ...this.#recording, scenario }),
       about: paragraphOf(lesson),
       lesson,
@@ -117,21 +142,26 @@ export class Embeddings {
     return firstDifferenceUs(this.#original?.actions ?? [], interventions) === Infinity;
   }
 
-  #common(isLesson: boolean) {
+  #common(isInGuide: boolean) {
     const original = this.#original;
     const given = original?.attributes;
-    const isSameKind = original?.isLesson === isLesson;
-    const others = Object.entries(given ?? {}).filter(([name]) => !PLAYBACK.includes(name));
-    const attributes: Attributes = isSameKind && given ? given : Object.fromEntries(others);
+    const wasInGuide = original?.isLesson && !original.isNarrated;
+    const hasOwnPlayback = given !== undefined && wasInGuide === isInGuide;
+    const kept = Object.entries(given ?? {}).filter(
+      ([name]) => hasOwnPlayback || !PLAYBACK.includes(name),
+    );
+    const attributes = { ...Object.fromEntries(kept), ...this.#chosenPoster };
     // The guide shows no diagrams, and each of its steps names its own layout.
-    const hasNewView = this.#hasNewView && (this.#layout !== undefined || !isLesson);
-    const layout = isLesson ? undefined : this.#layout;
+    const hasNewView = this.#hasNewView && (this.#layout !== undefined || !isInGuide);
+    const layout = isInGuide ? undefined : this.#layout;
     return {
       about: this.#about,
       picture: this.pastedPicture ?? this.#poster ?? this.#picture,
       attributes: hasNewView ? withLayout(attributes, layout) : attributes,
-      expressions: original?.expressions,
-      hasOwnPlayback: isSameKind && given !== undefined,
+      expressions: original?.expressions?.filter(
+        (it) => !(this.#chosenPoster && POSTER_EXPRESSION.test(it)),
+      ),
+      hasOwnPlayback,
       content: original?.keepsContent ? original.content : undefined,
       frame: original?.frame,
     };

@@ -15,7 +15,7 @@ import { mayNarrateRecording, narrationSeed } from "../../model/core/time/captio
 import { goOn, inCopy } from "../../model/core/world/copies.js";
 import { captionTimes } from "../../model/core/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import type { GivenStep } from "./moments.js";
+import { type GivenStep, USUAL_PANES } from "./moments.js";
 
 export interface Given {
   readonly title: string;
@@ -24,6 +24,8 @@ export interface Given {
   readonly actions: readonly Intervention[];
   /** The author's lesson. A scenario's captions have none. */
   readonly lesson?: WrittenLesson;
+  /** True if each caption appears at its step's time, in the narrator's line. In the guide, a step ends at its time. */
+  readonly isNarrated?: boolean | undefined;
 }
 
 /** Returns a lesson as its author wrote it, or `undefined` for any other source. Throws if the lesson is invalid. */
@@ -57,7 +59,11 @@ export function givenByLesson(lesson: WrittenLesson, run: RunningWorld): Given {
   return { title: lesson.title, steps, actions: run.openedActions, lesson };
 }
 
-export function givenByScenario(state: State, run: RunningWorld): Given | undefined {
+export function givenByScenario(
+  state: State,
+  run: RunningWorld,
+  isNarrated = false,
+): Given | undefined {
   const { story, title } = run.scenario;
   if (typeof story === "string" || story.length === 0 || narrationSeed(run) !== undefined) {
     return undefined;
@@ -69,17 +75,23 @@ export function givenByScenario(state: State, run: RunningWorld): Given | undefi
   const changesUs = [...timesUs, ...run.scheduledUs, ...actions.map(({ at_us }) => at_us)];
   const steps = inCopy(asWritten, seed, (world) =>
     timesUs.map((endUs, index): GivenStep => {
+      const { say = "", on, replica } = story[index] ?? {};
+      // A late first caption passes an opening that is not the figure's topic.
+      const skip = index === 0 && endUs > 0 ? { from_us: endUs } : {};
+      const step = { say: translated(say), ...skip };
+      if (isNarrated) {
+        // Several events may share the microsecond. The time keeps the step in place if an earlier one is removed.
+        const event = { ...(on && { on }), ...(replica && { replica }) };
+        return { step: { ...step, at_us: endUs, ...event, show: USUAL_PANES }, endUs };
+      }
       const limitUs = Math.min(
         timesUs[index + 1] ?? endUs + LAST_CAPTION_US,
         ...changesUs.filter((us) => us > endUs),
       );
-      // A late first caption passes an opening that is not the figure's topic.
-      const skip = index === 0 && endUs > 0 ? { from_us: endUs } : {};
-      const step = { say: translated(story[index]?.say ?? ""), ...skip };
       return { step, endUs, restUs: restAfter(world, endUs, limitUs) };
     }),
   );
-  return { title: translated(title), steps, actions };
+  return { title: translated(title), steps, actions, isNarrated };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Lists the moments of a run that may get a caption, and turns an author's captions into the steps of a lesson. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
-import type { Notice, Simulation, Step } from "../../../pkg/raftarium.js";
+import type { Intervention, Notice, Simulation, Step } from "../../../pkg/raftarium.js";
 import { replicaName } from "../../base/text/names.js";
 import { describedActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
@@ -16,6 +16,8 @@ const NOTICES_MAX = 1000;
 
 /** The key of the caption at the run's end. */
 export const END = "end";
+/** The panes that the guide shows for a new step. */
+export const USUAL_PANES: NonNullable<Step["show"]> = ["logs", "terms", "timers"];
 
 /** A step that the author has written earlier, and the moment at which it ends. */
 export interface GivenStep {
@@ -132,9 +134,23 @@ export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "
     writtenUs = at_us;
     const isPasted = (other: Caption) => other.given;
     const neighbour = captions.slice(0, index).findLast(isPasted) ?? captions.find(isPasted);
-    const usual: Step = { show: ["logs", "terms", "timers"], ...(layout !== "ring" && { layout }) };
+    const usual: Step = { show: USUAL_PANES, ...(layout !== "ring" && { layout }) };
     return { say, ...skip, at_us, ...lookOf(neighbour?.given?.step ?? usual) };
   });
+}
+
+/** Makes the steps for the narrator's line, where a caption appears at its own moment, and stays until the next. */
+export function narratedStepsOf(
+  captions: readonly Caption[],
+  actions: readonly Intervention[],
+): Step[] {
+  return stepsOf(
+    captions.map((caption) => {
+      // The narrator holds back an action of a caption's very moment, so that the picture would lack it.
+      const isAtAction = !caption.given && actions.some(({ at_us }) => at_us === caption.at_us);
+      return { ...caption, at_us: caption.at_us + Number(isAtAction), changesUs: [] };
+    }),
+  );
 }
 
 /** Returns the fields that a new step shares with the pasted steps around it. */

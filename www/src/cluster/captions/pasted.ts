@@ -1,13 +1,13 @@
 /** Finds a figure in a text: a tag, a frame's address, a link or a lesson. Nothing in the text runs or loads. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
-import type { Attributes, Frame, System } from "../../base/text/snippets.js";
+import { type Attributes, type Frame, renamed, type System } from "../../base/text/snippets.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import { readScript } from "./script.js";
 
 export interface Pasted {
   /** A link, a scenario's name, or JSON. */
   readonly source: string;
-  /** The attributes of the tag, or the frame's query, without `scenario` and `link`. */
+  /** The attributes of the tag, or the frame's query, without `scenario` and `link`. `data-poster` is named `poster`. */
   readonly attributes?: Attributes;
   /** The attributes whose values are JSX expressions, as they were written. */
   readonly expressions?: readonly string[];
@@ -210,7 +210,7 @@ function unwrapped(text: string): string {
 /** As in the element, the later of `scenario` and `link` wins. */
 function withSource(given: Attributes): Pasted {
   const isSource = ([name]: [string, string]) => name === "scenario" || name === "link";
-  const all = Object.entries(given);
+  const all = Object.entries(renamed(given, "data-poster", "poster"));
   const [name, value = FIRST_SCENARIO] = all.findLast((it) => isSource(it) && it[1] !== "") ?? [];
   return {
     source: name === "link" ? `#${value.slice(value.indexOf("#") + 1)}` : value,

@@ -2,6 +2,7 @@
 import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import type { Embedding } from "../../base/text/snippets.js";
 import { clusterRoot } from "../ui/cluster-root.js";
@@ -44,14 +45,17 @@ class RaftEmbedding extends Part {
     shared,
     captionStyles,
     css`
-      [role="radiogroup"] {
+      [role="radiogroup"],
+      .poster {
         display: flex;
         flex-wrap: wrap;
+        align-items: center;
         gap: 0.25rem 1rem;
       }
       [role="radiogroup"],
       .revise,
       .own,
+      .poster,
       details {
         margin-block-end: 0.75rem;
       }
@@ -86,7 +90,7 @@ class RaftEmbedding extends Part {
     warnBeforeLeaving(clusterRoot(this) ?? this, work);
     if (run && this.#shown?.project !== work.current) {
       const project = work.current;
-      this.#shown = { embeddings: new Embeddings(controller, run, project.original), project };
+      this.#shown = { embeddings: new Embeddings(controller, run, project), project };
     }
     if (run && this.#shown && work.kind === "captions") {
       this.#shown.draft ??= work.draftFor(run);
@@ -148,10 +152,31 @@ class RaftEmbedding extends Part {
         original.picture = undefined;
       }
     });
-    return html`${original?.content === undefined ? nothing : own}
+    return html`${this.#poster(redraw)}
+      ${original?.content === undefined ? nothing : own}
       ${mayBeStale ? html`<p class="own muted">${words.other_content}</p>` : nothing}
       ${this.#shown?.embeddings.pastedPicture ? html`<p class="own muted">${words.pasted_picture}</p>` : nothing}
       ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding} .pictureToggled=${redraw}></raft-snippet>`}`;
+  }
+
+  /** Renders the button that makes the paused moment the poster. A link's own moment would win over it. */
+  #poster(redraw: () => void) {
+    const { run } = this.controller;
+    const { embeddings, project } = this.#shown ?? {};
+    if (!run || !project || !embeddings?.takesPoster || this.#work.kind === "moment") {
+      return nothing;
+    }
+    const choose = () => {
+      project.posterUs = run.now.at_us;
+      this.#shown = undefined;
+      redraw();
+    };
+    const { posterUs, reachesPoster } = embeddings;
+    const note = reachesPoster ? words.poster_at : words.poster_too_late;
+    return html`<div class="poster">
+      <button title=${words.poster_about} @click=${choose}>${say(words.as_poster, { time: seconds(run.now.at_us) })}</button>
+      <span class="muted" aria-live="polite">${posterUs === undefined ? nothing : say(note, { time: seconds(posterUs) })}</span>
+    </div>`;
   }
 
   #earlier(project: Project) {

@@ -89,7 +89,9 @@ function open(controller: Controller, pasted: Pasted): void {
   const isEdited = content !== undefined && !isOurs(content, run, lesson);
   // Only a link has a view of its own, which the guide ignores. Any other run must not get the laboratory's last one.
   const usual = !lesson && isLink(source) ? controller.state.stageMode : "ring";
-  const layout = lesson?.steps.at(-1)?.layout ?? attributes?.layout?.trim().toLowerCase();
+  const isNarrated = usesNarrator(pasted, lesson);
+  const ofStep = isNarrated ? undefined : lesson?.steps.at(-1)?.layout;
+  const layout = ofStep ?? attributes?.layout?.trim().toLowerCase();
   const stageMode = LAYOUTS.find((name) => name === layout) ?? usual;
   controller.showAs(stageMode);
   work.begin({
@@ -98,6 +100,7 @@ function open(controller: Controller, pasted: Pasted): void {
       content: isEdited ? content : undefined,
       keepsContent: isEdited,
       isLesson: lesson !== undefined,
+      isNarrated,
       plays: !isPaused,
       actions: run.openedActions,
       stageMode,
@@ -119,6 +122,13 @@ function open(controller: Controller, pasted: Pasted): void {
   if (systems?.[0] && !systems.includes(choices.system)) {
     choices.system = systems[0];
   }
+}
+
+/** True for a scenario at the level `steps`, as in the gallery, and for a lesson whose `parts` replace the guide. */
+function usesNarrator({ source, attributes }: Pasted, lesson: WrittenLesson | undefined): boolean {
+  const { parts, controls, level = controls } = attributes ?? {};
+  const isFigure = level?.trim().toLowerCase() === "steps" && !isLink(source);
+  return (lesson ? parts !== undefined : isFigure) && !/guide/i.test(parts ?? "");
 }
 
 /** Throws unless the run fits into a link, and the seeks to its moment, actions and steps all finish at once. */

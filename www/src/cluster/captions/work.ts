@@ -13,6 +13,8 @@ export type Kind = (typeof KINDS)[number];
 /** A figure that is being revised. */
 export interface Original extends Pasted {
   readonly isLesson: boolean;
+  /** True if the narrator's line is to show its captions, and not the guide. */
+  readonly isNarrated: boolean;
   /** True if its readers need not press “Play”. */
   readonly plays: boolean;
   readonly actions: readonly Intervention[];
@@ -28,6 +30,8 @@ export interface Original extends Pasted {
 export interface Project {
   readonly original?: Original;
   draft?: Draft;
+  /** The poster that the author has chosen in the dialog, which replaces a pasted one. */
+  posterUs?: number;
 }
 
 const works = new WeakMap<Controller, Work>();
@@ -103,14 +107,15 @@ export class Work {
 
   #givenFor(run: RunningWorld) {
     const { state } = this.#controller;
+    const isNarrated = this.#current.original?.isNarrated;
     // A lesson's file opens in the laboratory as it is, with its steps as the narration.
     const source = this.#current.original?.source ?? state.source;
     const lesson = typeof source === "string" ? lessonIn(source) : undefined;
     if (lesson) {
-      return givenByLesson(lesson, run);
+      return { ...givenByLesson(lesson, run), isNarrated };
     }
     // The laboratory's opening is a blank sheet, whose captions its user has never seen.
     const isOpening = state.source === FIRST_SCENARIO && !this.#current.original;
-    return isOpening ? undefined : givenByScenario(state, run);
+    return isOpening ? undefined : givenByScenario(state, run, isNarrated);
   }
 }

@@ -58,6 +58,8 @@ export class RaftEmbedDialog extends Part {
 
   #open() {
     const { controller } = this;
+    // The dialog's picture and its “this moment” must be those on screen.
+    controller.poster.enter();
     if (!controller.time.finishSeek()) {
       return;
     }

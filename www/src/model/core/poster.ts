@@ -21,6 +21,8 @@ export function posterUsIn(value: string | number | null | undefined): number | 
 export class Poster {
   /** Returns the time to show, if any. The element supplies it. */
   chosenUs: () => number | undefined = () => undefined;
+  /** Called if the run can't get to that time. The element supplies it. */
+  notReached: () => void = () => undefined;
   readonly #uses: Needs;
   #copy: RunningWorld | undefined;
   /** The time for which a copy was last made. It is kept if that has failed, so that no frame tries again. */
@@ -59,6 +61,15 @@ export class Poster {
     this.#isOver = false;
   }
 
+  /** Returns a copy of a run for the poster, on screen or on paper. The caller frees the copy. */
+  copyOf(run: RunningWorld, us: number): RunningWorld | undefined {
+    const copy = copyAt(run, us);
+    if (!copy || copy.now.at_us < us) {
+      this.notReached();
+    }
+    return copy;
+  }
+
   #stateChanged(before: State, after: State): void {
     if (before.run !== after.run) {
       this.#hide();
@@ -86,7 +97,7 @@ export class Poster {
   #show(run: RunningWorld, us: number): void {
     const { store, display } = this.#uses;
     try {
-      this.#copy = copyAt(run, us);
+      this.#copy = this.copyOf(run, us);
     } catch (error) {
       // A recorded action that fails is reported when the live run reaches it.
       if (!isSimulationError(error)) {

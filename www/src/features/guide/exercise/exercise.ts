@@ -24,11 +24,6 @@ export function isExercise(source: WorldSource): boolean {
   return known.is;
 }
 
-/** True if a source looks like a lesson, with or without tasks. */
-export function isLesson(source: WorldSource): boolean {
-  return typeof source === "string" ? /"steps"\s*:\s*\[/.test(source) : "steps" in Object(source);
-}
-
 function isExerciseText(text: string): boolean {
   return text.trimStart().startsWith("{")
     ? text.includes('"steps"') && text.includes('"task"')

@@ -6,6 +6,7 @@ import type { Intervention, StoryMoment, StoryStep } from "../../../../pkg/rafta
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { FIRST_SCENARIO, type State } from "../state.js";
 import { inCopy } from "../world/copies.js";
+import { isLesson } from "../world/is-lesson.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 type Step = DeepRequired<StoryStep>;
@@ -59,7 +60,9 @@ export function narrationNow(
 export function mayNarrateRecording({ run, shipped, source }: State): boolean {
   // A link leaves its scenario as the source. It does not say whether the steps' author or a reader made its actions.
   const isLink = typeof source === "object" && "story" in source && Array.isArray(source.story);
-  return run !== undefined && run.openedActions.length > 0 && !isLink && !isBuiltIn(run, shipped);
+  const hasActions = run !== undefined && run.openedActions.length > 0;
+  // A lesson's steps are its author's, even if most of them were taken from a built-in scenario.
+  return hasActions && !isLink && (isLesson(source) || !isBuiltIn(run, shipped));
 }
 
 /** The captions of the built-in scenarios by name. Each is read once, because every frame asks. */
