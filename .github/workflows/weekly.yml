@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up
-      - run: sudo apt-get install --yes texlive-latex-recommended texlive-pictures lmodern poppler-utils
+      - run: sudo apt-get install --yes texlive-latex-recommended texlive-pictures lmodern
       - run: cargo xtask build --only script
       - run: cargo xtask test wide
   # Looks for known vulnerabilities in the dependencies of the program and the page. The site generators in

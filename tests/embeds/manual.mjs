@@ -24,8 +24,9 @@ const VISITS = [
 
 /** Follows links to sections below figures. The other engines would hide a moving page by their scroll anchoring. */
 export async function linksArriveInWebKit(address, site) {
+  assert.ok(env.RAFTARIUM_WEBKIT, "`cargo xtask test embeds-webkit` sets RAFTARIUM_WEBKIT");
   writeChapters(site);
-  const browser = await launchWebKit(env.RAFTARIUM_WEBKIT ?? "WebKitWebDriver", PINNED_FONTS);
+  const browser = await launchWebKit(env.RAFTARIUM_WEBKIT, PINNED_FONTS);
   const faults = [];
   try {
     await browser.goto(`${address}window.html`);

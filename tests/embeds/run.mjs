@@ -6,7 +6,7 @@
 //
 //     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM or GROUP...]
 //
-// The groups are `firefox`, `python` and `node`, by what a system needs. Screenshots are saved in WORK.
+// The groups are `firefox`, `webkit`, `python` and `node`, by what a system needs. Screenshots are saved in WORK.
 
 import assert from "node:assert/strict";
 import { execFile, spawnSync } from "node:child_process";
@@ -14,7 +14,7 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { argv, env, exit, platform } from "node:process";
+import { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { launchBrowser } from "./browser.mjs";
@@ -82,6 +82,12 @@ function putLight(folder) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }
+}
+
+function buildManual(site) {
+  put(site, "raftarium.js");
+  putLight(site);
+  run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
 }
 
 const SYSTEMS = {
@@ -153,23 +159,25 @@ const SYSTEMS = {
   // This project's own manual, which opens with four moments.
   manual: {
     build(site) {
-      put(site, "raftarium.js");
-      putLight(site);
       checkRecipes(here);
-      run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
+      buildManual(site);
     },
     pages: ["docs/ten-minutes.html"],
     files: ["docs/cluster.html"],
-    async more(browser, address, site) {
+    async more(browser, address) {
       await showsFiveFigures(browser, address);
       await hasBuiltFigures(browser, address);
       await codeIsAccessible(browser, address);
       await keepsArrowKeys(browser, address);
       await printsHeadingsWithFigures(await sharedFirefox(), address);
-      // Only Linux has a WebKit that the tests can drive.
-      if (platform === "linux") await linksArriveInWebKit(address, site);
     },
     firefox: true,
+  },
+  // This is apart from `manual`, because only Linux has a WebKit that the tests can drive.
+  links: {
+    build: buildManual,
+    more: (_, address, site) => linksArriveInWebKit(address, site),
+    webkit: true,
   },
   // Moodle and Canvas strip scripts from a page, so only the cluster in a frame remains.
   lms: {
@@ -917,7 +925,7 @@ mkdirSync(work, { recursive: true });
 const browser = await launchBrowser();
 const withCors = await serve(shipped, { "access-control-allow-origin": "*" });
 const failed = [];
-const groupOf = (system) => (system.firefox ? "firefox" : (system.needs ?? "node"));
+const groupOf = (system) => ["firefox", "webkit"].find((engine) => system[engine]) ?? system.needs ?? "node";
 const wanted = Object.entries(SYSTEMS).filter(
   ([name, system]) => chosen.length === 0 || chosen.includes(name) || chosen.includes(groupOf(system)),
 );

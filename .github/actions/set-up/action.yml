@@ -39,8 +39,8 @@ runs:
         sudo apt-get update
         sudo apt-get install --yes webkit2gtk-driver || sudo apt-get install --yes webkitgtk-webdriver
       shell: bash
-    - name: Install rsvg-convert, with which pandoc puts figures into documents
-      run: sudo apt-get install --yes librsvg2-bin
+    - name: Install rsvg-convert, with which pandoc puts figures into documents, and Poppler, which reads printed pages
+      run: sudo apt-get install --yes librsvg2-bin poppler-utils
       shell: bash
     # AppArmor denies the runner's Chromium its sandbox (actions/runner-images#12096).
     - name: Use the runner's Chrome, and the driver of the same version

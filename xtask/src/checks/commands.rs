@@ -460,6 +460,12 @@ pub(super) fn embeds_in_firefox() -> Commands {
     Ok(vec![systems])
 }
 
+pub(super) fn embeds_in_webkit() -> Commands {
+    let mut systems = embeds("webkit")?;
+    systems.env("RAFTARIUM_WEBKIT", WEBKIT.path()?);
+    Ok(vec![systems])
+}
+
 fn page_script(path: &str) -> Command {
     let mut node = command("node");
     node.arg(path).current_dir(www());

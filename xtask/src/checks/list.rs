@@ -280,9 +280,18 @@ pub(super) const CHECKS: &[Check] = &[
         name: "embeds",
         about: "also mdBook and MkDocs, in Chromium and Firefox",
         inputs: EMBEDS,
-        needs: &[&NODE, &CHROMIUM, &FIREFOX, &VENV],
+        needs: &[&NODE, &CHROMIUM, &FIREFOX, &VENV, &PDFTOTEXT],
         built_by: &["embeds-node", "embeds-python"],
         commands: commands::embeds_in_firefox,
+        ..USUAL
+    },
+    Check {
+        name: "embeds-webkit",
+        about: "links to sections below figures, in WebKit",
+        inputs: EMBEDS,
+        needs: &[&NODE, &CHROMIUM, &WEBKIT, &DISPLAY],
+        built_by: &["shipped"],
+        commands: commands::embeds_in_webkit,
         ..USUAL
     },
     Check {
@@ -479,7 +488,7 @@ pub(super) const CHECKS: &[Check] = &[
         name: "wide-embeds",
         about: "a full tour of every site and bundle",
         tier: Tier::Wide,
-        needs: &[&NODE, &NPM, &CHROMIUM, &FIREFOX, &VENV],
+        needs: &[&NODE, &NPM, &CHROMIUM, &FIREFOX, &VENV, &PDFTOTEXT],
         built_by: &["shipped"],
         after: &["embeds-node", "embeds-python", "embeds"],
         commands: wide::embeds,
