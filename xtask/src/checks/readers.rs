@@ -51,6 +51,7 @@ const ONLY_NAMED: &[(&str, &str)] = &[
     ),
     ("www/tests/element/revising.spec.ts", "tests/promises/saved"),
     ("www/tests/site/drops.spec.ts", "tests/promises/saved"),
+    ("www/tests/time/narration.spec.ts", "tests/promises/saved"),
 ];
 
 #[test]
