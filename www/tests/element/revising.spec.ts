@@ -204,6 +204,10 @@ test("a button makes the paused moment the poster, to the microsecond", async ({
     await dialog.getByLabel(kind).check();
     expect(await code.inputValue(), kind).toMatch(/ data-poster="0.290412".*at 0.290 s/s);
   }
+  // The saved picture is the one on screen, whatever the tag holds.
+  const download = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Picture (SVG)" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain("at 0.100 s");
   await dialog.getByLabel(words.kinds.moment).check();
   await expect(button).toHaveCount(0);
 

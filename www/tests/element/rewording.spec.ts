@@ -187,6 +187,15 @@ test("an added action keeps the poster and the earlier captions, and its own cap
   }
 });
 
+test("a poster at the moment of an added action has that action's caption", () => {
+  const author = new Author(PARTITION);
+  author.goTo(300_000);
+  author.apply({ crash: { replica: 4 } });
+  author.work.current.posterUs = 300_000;
+  const { first } = presented(JSON.stringify(author.lesson), author.embedding.attributes?.poster);
+  expect([first.text, first.replicas?.[3]?.[0]]).toEqual(["R4 crashes.", "crashed"]);
+});
+
 test("a figure's new title and view reach its reader", () => {
   for (const author of authorsOfPartition()) {
     author.draft.title = "Mine";

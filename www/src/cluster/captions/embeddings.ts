@@ -11,7 +11,7 @@ import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { fallbackPicture, fallbackPoster, layoutOf } from "../stage/picture.js";
 import { type Draft, firstDifferenceUs } from "./draft.js";
 import { lessonIn, recordingOf } from "./given.js";
-import { narratedStepsOf, stepsOf } from "./moments.js";
+import { narratedStepsOf, narratedUs, stepsOf } from "./moments.js";
 import type { Original, Project } from "./work.js";
 
 /** These attributes say how a figure is played, which differs with and without own captions. */
@@ -51,12 +51,13 @@ export class Embeddings {
   readonly takesPoster: boolean;
   /** The time of the chosen poster, or else of the pasted one. */
   readonly posterUs: number | undefined;
+  /** The picture of the moment on screen. */
+  readonly picture: string;
   readonly #chosenPoster: Attributes | undefined;
   readonly #original: Original | undefined;
   readonly #recording: Recording;
   readonly #fragment: string;
   readonly #about: string;
-  readonly #picture: string;
   /** The poster's picture. */
   readonly #poster: string | undefined;
   readonly #layout: Step["layout"];
@@ -70,10 +71,14 @@ export class Embeddings {
     this.#about = aboutRun(run);
     const lesson = original && lessonIn(original.source);
     const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
-    this.#picture = fallbackPicture(run, controller.state, exerciseTitle);
+    this.picture = fallbackPicture(run, controller.state, exerciseTitle);
     this.takesPoster = exerciseTitle === undefined;
-    // The clock cuts off the microseconds, and with them the event at which the run has paused.
-    this.#chosenPoster = posterUs === undefined ? undefined : { poster: String(posterUs / 1e6) };
+    if (posterUs !== undefined) {
+      // A poster that shows an action must also have reached that action's caption.
+      const { interventions = [] } = this.#recording;
+      const us = original?.isNarrated ? narratedUs(posterUs, interventions) : posterUs;
+      this.#chosenPoster = { poster: String(us / 1e6) };
+    }
     this.posterUs = posterUs ?? posterUsIn(original?.attributes?.poster);
     if (this.posterUs !== undefined && this.takesPoster) {
       this.#poster = fallbackPoster(run, controller.state, this.posterUs);
@@ -94,7 +99,7 @@ export class Embeddings {
 
   atMoment(): Embedding {
     // A link's moment wins over a poster.
-    const picture = this.pastedPicture ?? this.#picture;
+    const picture = this.pastedPicture ?? this.picture;
     return { ...this.#common(false), link: `#${this.#fragment}`, picture };
   }
 
@@ -156,7 +161,7 @@ export class Embeddings {
     const layout = isInGuide ? undefined : this.#layout;
     return {
       about: this.#about,
-      picture: this.pastedPicture ?? this.#poster ?? this.#picture,
+      picture: this.pastedPicture ?? this.#poster ?? this.picture,
       attributes: hasNewView ? withLayout(attributes, layout) : attributes,
       expressions: original?.expressions?.filter(
         (it) => !(this.#chosenPoster && POSTER_EXPRESSION.test(it)),

@@ -145,12 +145,17 @@ export function narratedStepsOf(
   actions: readonly Intervention[],
 ): Step[] {
   return stepsOf(
-    captions.map((caption) => {
-      // The narrator holds back an action of a caption's very moment, so that the picture would lack it.
-      const isAtAction = !caption.given && actions.some(({ at_us }) => at_us === caption.at_us);
-      return { ...caption, at_us: caption.at_us + Number(isAtAction), changesUs: [] };
-    }),
+    captions.map((caption) => ({
+      ...caption,
+      at_us: caption.given ? caption.at_us : narratedUs(caption.at_us, actions),
+      changesUs: [],
+    })),
   );
+}
+
+/** Returns the time of a moment's caption. The narrator holds back an action of that very time, so the picture would lack it. */
+export function narratedUs(us: number, actions: readonly Intervention[]): number {
+  return actions.some(({ at_us }) => at_us === us) ? us + 1 : us;
 }
 
 /** Returns the fields that a new step shares with the pasted steps around it. */

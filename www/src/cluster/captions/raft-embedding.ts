@@ -156,7 +156,11 @@ class RaftEmbedding extends Part {
       ${original?.content === undefined ? nothing : own}
       ${mayBeStale ? html`<p class="own muted">${words.other_content}</p>` : nothing}
       ${this.#shown?.embeddings.pastedPicture ? html`<p class="own muted">${words.pasted_picture}</p>` : nothing}
-      ${embedding && html`<raft-snippet .controller=${this.controller} .embedding=${embedding} .pictureToggled=${redraw}></raft-snippet>`}`;
+      ${
+        embedding &&
+        html`<raft-snippet .controller=${this.controller} .embedding=${embedding}
+        .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw}></raft-snippet>`
+      }`;
   }
 
   /** Renders the button that makes the paused moment the poster. A link's own moment would win over it. */

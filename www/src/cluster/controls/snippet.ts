@@ -33,9 +33,12 @@ const ADDRESS_MAX = 8000;
 export class RaftSnippet extends Part {
   static override properties = {
     embedding: { attribute: false },
+    savedPicture: { attribute: false },
     pictureToggled: { attribute: false },
   };
   declare embedding: Embedding;
+  /** The SVG that “Picture (SVG)” saves, if the code may hold a picture of another moment. */
+  declare savedPicture: string | undefined;
   /** Called when the author ticks or unticks the picture's box. */
   declare pictureToggled: (() => void) | undefined;
 
@@ -129,7 +132,8 @@ export class RaftSnippet extends Part {
   };
 
   readonly #save = () => {
-    this.controller.say(download("moment.svg", "image/svg+xml", this.embedding.picture ?? ""));
+    const picture = this.savedPicture ?? this.embedding.picture ?? "";
+    this.controller.say(download("moment.svg", "image/svg+xml", picture));
   };
 }
 
