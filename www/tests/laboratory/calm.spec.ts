@@ -259,6 +259,7 @@ test("the search offers a demonstration of each basic feature first", async ({
     quorum: ["commit", "quorum", "lost-majority"],
     election: ["election", "elections"],
     "tied-vote": ["split vote"],
+    "log-repair": ["nextIndex", "matchIndex"],
     retry: ["retry", "retries", "exactly once", "lost-answer", "An answer is lost"],
     partition: ["split brain", "stale leader", "minority-partition"],
     snapshot: ["compaction", "snapshot-catch-up"],

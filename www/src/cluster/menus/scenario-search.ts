@@ -11,6 +11,7 @@ const features = (): Readonly<Record<string, string>> => ({
   "replicated-put": words.features_of_put,
   election: words.features_of_election,
   quorum: words.features_of_quorum,
+  "log-repair": words.features_of_log_repair,
   partition: words.features_of_partition,
   retry: words.features_of_retry,
   "safe-read": words.features_of_safe_read,
