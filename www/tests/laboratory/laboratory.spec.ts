@@ -108,6 +108,7 @@ test("what is seldom needed to start opens over the page, and closes by itself",
 
 test("the network is split by clicks alone, and a certain replica is asked", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
+  await call(cluster, ({ controller }) => controller.narrator.turnOff());
   await goTo(cluster, 500_000);
   await use(cluster, "Partition the network");
   await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();
@@ -115,6 +116,7 @@ test("the network is split by clicks alone, and a certain replica is asked", asy
   await clickOnStage(cluster, 2);
   await cluster.getByRole("button", { name: "Partition R1 and R2 from the rest" }).click();
   await expect.poll(async () => (await view(cluster)).cuts.length).toBe(12);
+  await expect(cluster.locator("p.status")).toContainText(/^Just now:.*R1 and R2/);
   // From now on a click opens the menu again.
   await clickOnStage(cluster, 3);
   await expect(cluster.getByRole("menuitem", { name: "Crash", exact: true })).toBeVisible();

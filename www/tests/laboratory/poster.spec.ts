@@ -114,6 +114,21 @@ test("playing, stepping, seeking and scripts end a poster for good, and the read
   }
 });
 
+test("an action on a poster is told without the changes that led to the poster", () => {
+  const [onPoster, onRun] = [POSTER_US, undefined].map((posterUs) => {
+    const lab = figure(posterUs);
+    const { controller } = lab;
+    controller.narrator.turnOff();
+    if (posterUs === undefined) {
+      lab.goTo(POSTER_US);
+    }
+    controller.steps.byHand(() => controller.attempt({ crash: { replica: 1 } }));
+    return controller.state.status;
+  });
+  expect(onRun).toMatch(/^R1 crashes/);
+  expect(onPoster).toBe(onRun);
+});
+
 test("a link's moment wins over a poster, and a time beyond the bound is ignored", () => {
   const played = figure(undefined);
   const links = [0, 100_000].map((us) => {

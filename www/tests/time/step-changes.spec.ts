@@ -4,6 +4,7 @@ import happenings from "../../../src/text/en/happenings.json" with { type: "json
 import notices from "../../../src/text/en/notices.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
+import { actionText } from "../../src/base/text/actions.js";
 import { decisionText } from "../../src/base/text/events/decisions.js";
 import { happeningText } from "../../src/base/text/events/happenings.js";
 import { nextEventText } from "../../src/base/text/events/next-event.js";
@@ -12,6 +13,7 @@ import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { tagOf } from "../../src/base/wasm/match.js";
 import { menuVariables } from "../../src/cluster/stage/menu/variable-list.js";
 import { choose, type MenuItem, menuFor } from "../../src/cluster/stage/menu-items.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
 import { randomRun } from "../element/random-run.js";
@@ -151,6 +153,15 @@ test("a crash and a restart name the lost variables, and mark them", ({ lab }) =
   );
 });
 
+test("“Heal all links” is told alike from its key and from a replica's menu", ({ lab }) => {
+  const healed = actionText({ heal_all: {} });
+  lab.open("log-repair", 400_000);
+  COMMANDS.healAll.run(lab.controller);
+  expect(lab.controller.state.status).toBe(healed);
+  lab.open("log-repair", 400_000);
+  expect(click(lab, R1, COMMANDS.healAll.label())).toBe(healed);
+});
+
 test("an action is no step while the run plays, while the narrator is on, or in a lesson", ({
   lab,
 }) => {
@@ -207,6 +218,32 @@ for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
     expect(lab.simulation.why(question)?.answer).toContain(rejects ? "rejected it" : "received it");
   });
 }
+
+test("an old leader's snapshot is rejected, even where a changed rule accepts old entries", ({
+  lab,
+}) => {
+  const actions = [
+    { at_us: 0, do: { crash: { replica: 2 } } },
+    { at_us: 1_000, do: { time_out: { replica: 1 } } },
+    { at_us: 60_000, do: { take_snapshot: { replica: 1 } } },
+    { at_us: 70_000, do: { restart: { replica: 2 } } },
+  ];
+  const settings = { rules: ["accepts-older-term"], snapshots: { retain_entries: 0 } };
+  lab.open({ replicas: 3, seed: 1, actions, ...settings }, 70_000);
+  const snapshot = () =>
+    readMessages(lab.simulation.messages(), Infinity).find((it) => it.kind === "install_snapshot");
+  for (let count = 0; count < 1000 && !snapshot(); count += 1) {
+    lab.controller.step();
+  }
+  const id = snapshot()?.id ?? 0;
+  // R2 has not heard of term 1, so it takes two timeouts to pass it.
+  lab.apply({ time_out: { replica: 2 } });
+  lab.apply({ time_out: { replica: 2 } });
+  expect(lab.simulation.why({ message: { message: id } })?.answer).toContain("would reject it");
+  expect(click(lab, { kind: "message", id }, "Deliver now")).toContain(
+    say(happenings.message_outdated, { replica: "R2", term: 2 }),
+  );
+});
 
 /** Steps by single events, and returns the texts of those that changed a variable or made a decision. */
 function textsUntil(lab: Laboratory, us: number): string[] {

@@ -208,7 +208,8 @@ function healAll({ cuts, clogs }: View): MenuItem[] {
     : [
         {
           label: command.label(),
-          command,
+          // Both `choose` and the command itself would tell the step.
+          command: { run: (controller) => void controller.attempt({ heal_all: {} }) },
           group: actions.group_network,
           what: sentence(command.help()),
         },

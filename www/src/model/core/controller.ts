@@ -116,7 +116,7 @@ export class Controller extends Store {
     this.time = time;
     this.narrator = narrator;
     this.poster = poster;
-    this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
+    this.steps = new Steps({ store, live, status, pace, actions, time, narrator, poster });
     this.requests = new Requests({ store, live, guide, status, session, actions, time, narrator });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace, poster });

@@ -21,7 +21,9 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "narrator">;
+type Needs = Uses<
+  "store" | "live" | "status" | "pace" | "actions" | "time" | "narrator" | "poster"
+>;
 
 export class Steps {
   readonly #uses: Needs;
@@ -97,7 +99,9 @@ export class Steps {
 
   /** Lets `act` apply the user's actions. If the run is paused and its steps move by events, tells them as a step. */
   byHand(act: () => void): void {
-    const { store, live, status, actions, narrator } = this.#uses;
+    const { store, live, status, actions, narrator, poster } = this.#uses;
+    // Under a poster, the run waits at its start. The events up to the poster are not the action's.
+    poster.enter();
     const isTold = () =>
       !store.state.playing && narrator.room?.line === "reserved" && !narrator.isOn;
     const run = isTold() && actions.finishSeek() ? live.run : undefined;
