@@ -11,14 +11,18 @@ import { launchWebKit } from "../../www/tests/webkit.mjs";
 
 const AXE = createRequire(new URL("../../www/package.json", import.meta.url)).resolve("axe-core/axe.min.js");
 const GALLERY = readFileSync(new URL("../../docs/src/gallery.md", import.meta.url), "utf8");
+const TAGS = [...GALLERY.matchAll(/^```html\n(<raft-cluster.*?)^```/gms)].map(([, tag]) => tag);
 const PUBLISHING = readFileSync(new URL("../../docs/src/publishing.md", import.meta.url), "utf8");
 
-const [DESKTOP, PHONE, LANDSCAPE] = [[1260, 760], [320, 560], [932, 340]];
+const DESKTOP = [1260, 760];
+const PHONE = [320, 560];
+const NARROW_LANDSCAPE = [640, 340];
+const WIDE_LANDSCAPE = [932, 340];
 const VISITS = [
-  ["docs/gallery.html#snapshots-and-log-compaction", DESKTOP, PHONE, LANDSCAPE],
+  ["docs/gallery.html#snapshots-and-log-compaction", DESKTOP, PHONE, NARROW_LANDSCAPE],
   ["docs/ten-minutes.html#5-a-majority-is-not-always-enough", PHONE],
   ["docs/cluster.html#revise-a-figure", DESKTOP, PHONE],
-  ["with-rule.html#last", DESKTOP, PHONE, LANDSCAPE],
+  ["with-rule.html#last", DESKTOP, PHONE, WIDE_LANDSCAPE],
   ["without-rule.html#last", DESKTOP],
 ];
 
@@ -47,25 +51,29 @@ export async function linksArriveInWebKit(address, site) {
 
 /** Writes plain pages with the gallery's tags. The rule must also work if the script arrives after the page has loaded. */
 function writeChapters(site) {
-  const tags = [...GALLERY.matchAll(/^```html\n(<raft-cluster.*?)^```/gms)].map(([, tag]) => tag);
   const rule = /^```css\n(.*?raft-cluster.*?)^```/ms.exec(PUBLISHING)?.[1] ?? "";
   const chapter = (head, figures) =>
     `<!doctype html><meta charset="utf-8">${head}${figures.join("<p>A paragraph.</p>")}<h2 id="last">The last section</h2><p style="height: 200vh"></p>`;
   const late = '<script>onload = () => setTimeout(() => import("./raftarium-light.js"), 100)</script>';
   const early = '<script type="module" src="raftarium-light.js"></script><body style="max-width: 750px">';
-  writeFileSync(join(site, "with-rule.html"), chapter(`<style>${rule}</style>${late}`, tags));
+  writeFileSync(join(site, "with-rule.html"), chapter(`<style>${rule}</style>${late}`, TAGS));
   writeFileSync(join(site, "without-rule.html"), chapter(early, Array(3).fill('<raft-cluster scenario="failover" level="steps" paused></raft-cluster>')));
   writeFileSync(join(site, "window.html"), '<!doctype html><body style="margin: 0">');
 }
 
-/** Waits until the clusters of a frame are laid out, and returns what is wrong then. It runs in the browser. */
+/**
+ * Waits until the clusters of a frame are laid out, and returns the faults of that layout. It runs in the browser,
+ * whose driver limits the wait.
+ */
 async function faultsOnArrival(frame) {
   const clusters = () => [...frame.document.querySelectorAll("raft-cluster")];
   const partOf = (cluster, selector) => cluster.shadowRoot?.querySelector(selector);
   const isLaidOut = (cluster) => partOf(cluster, "raft-stage")?.style.minHeight;
-  for (let calm = 0; calm < 10; calm = clusters().length > 0 && clusters().every(isLaidOut) ? calm + 1 : 0) {
-    await new Promise(requestAnimationFrame);
-  }
+  const isLoaded = () => frame.document.readyState === "complete" && clusters().length > 0 && clusters().every(isLaidOut);
+  while (!isLoaded()) await new Promise(requestAnimationFrame);
+  await frame.document.fonts.ready;
+  // A cluster changes its height for a few more frames.
+  for (let frames = 0; frames < 10; frames += 1) await new Promise(requestAnimationFrame);
   const faults = [];
   const { top } = frame.document.getElementById(frame.location.hash.slice(1)).getBoundingClientRect();
   if (top < -1 || top > 100) faults.push(`the heading is at ${Math.round(top)} px`);
@@ -82,14 +90,15 @@ async function faultsOnArrival(frame) {
 /** Firefox ignores `break-after: avoid`. Each figure's tag is printed below it, and shows which page has the figure. */
 export async function printsHeadingsWithFigures(firefox, address) {
   const page = await firefox.newPage();
+  page.setDefaultTimeout(120_000);
   try {
-    await page.goto(`${address}docs/gallery.html`, { timeout: 120_000 });
-    await page.waitForFunction(() => document.querySelector("raft-cluster").loadWhole?.(), { timeout: 120_000 });
+    await page.goto(`${address}docs/gallery.html`);
+    await page.waitForFunction(() => document.querySelector("raft-cluster").loadWhole?.());
     await page.waitForFunction(() => [...document.querySelectorAll("raft-cluster")].every((it) => it.controller));
     const input = await page.pdf({ format: "A4", timeout: 120_000 });
     const sheets = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" }).normalize("NFKC").split("\f");
-    const figures = [...GALLERY.matchAll(/^### (.*)\n\n.*\n\n<raft-cluster (scenario="[^"]+")/gm)];
-    assert.ok(figures.length > 10);
+    const figures = [...GALLERY.matchAll(/^### (.*)\n\n(?:.+\n)+\n<raft-cluster (scenario="[^"]+")/gm)];
+    assert.equal(figures.length, TAGS.length, "each figure follows a heading and one paragraph");
     const hasBoth = (sheet, heading, tag) => sheet.split("\n").some((line) => line.trim() === heading) && sheet.includes(tag);
     const apart = figures.filter(([, heading, tag]) => !sheets.some((sheet) => hasBoth(sheet, heading, tag)));
     assert.deepEqual(apart.map(([, heading]) => heading), [], "these headings are not on their figure's page");
