@@ -74,11 +74,14 @@ export function placeMessages({ scene, layout, look }: Picture): PlacedMessage[]
 /** Gives a message an arrow if a text is about it, and it will arrive. The arrow ends before any of `covers` would hide its head. */
 export function withArrow(
   placed: PlacedMessage,
-  { spotlight }: Look,
+  { spotlight, hasCaption }: Look,
   covers: readonly Disc[],
 ): PlacedMessage {
   const { message, track } = placed;
-  if (!spotlight?.lights(message) || track.isCut || message.isLost || message.isDoomed) {
+  // A figure stops under each caption, and a still label among rows may point at another replica.
+  const isUnclear = hasCaption && track.corners && message.label?.length;
+  const needsArrow = spotlight?.lights(message) || isUnclear;
+  if (!needsArrow || track.isCut || message.isLost || message.isDoomed) {
     return placed;
   }
   const isFree = (share: number) => {
