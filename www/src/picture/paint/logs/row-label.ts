@@ -81,7 +81,8 @@ export function drawRowLabel(
       .font("left", 400, size)
       .text(isCrashed ? (label.notes[0] ?? "") : term, box.x, y + 0.7 * size, muted);
   } else if (plan.label === "above") {
-    const y = (box.y + strip.y) / 2 + 1;
+    // A frame around an entry needs the room below the letters.
+    const y = (box.y + strip.y) / 2 - 1;
     const name = brush.font("left", 700, size + 1).fittedEnds(label.name, box.w / 2);
     brush.text(name, box.x, y, isCrashed ? muted : ink);
     if (label.isBare && !mark?.tag) {
@@ -96,7 +97,7 @@ export function drawRowLabel(
     }
     if (mark?.tag) {
       const { tag, paint } = mark;
-      drawTag(brush, { ...tag, x: x + tag.halfWidth, y: y - 1 }, paint);
+      drawTag(brush, { ...tag, x: x + tag.halfWidth, y }, paint);
       x += 2 * tag.halfWidth + GAP;
     }
     const end = box.x + box.w - GAP / 2;
