@@ -15,6 +15,11 @@ test("English breaks only at spaces", () => {
   expect(wrapped(brush, "", 10)).toEqual([""]);
 });
 
+test("a key stays with its value, if both fit on one line", () => {
+  expect(wrapped(brush, "Put x = 1", 7)).toEqual(["Put", "x = 1"]);
+  expect(wrapped(brush, "Put key = value", 9)).toEqual(["Put key =", "value"]);
+});
+
 test("Chinese breaks between words, and keeps its punctuation with them", () => {
   const text = "领导者（R1）说：“把条目 3、4 提交。”跟随者等了 1.5 ms……然后超时，发起选举！";
   for (let room = 1; room <= text.length; room += 1) {

@@ -17,8 +17,13 @@ export function wrapped(
   room: number,
 ): string[] {
   const lines: string[] = [];
+  // A key stays with its value, unless the two are wider than a line.
+  const pairs = [...text.matchAll(/\S+ = \S+/g)].filter(([pair]) => brush.width(pair) <= room);
+  const breaks = breaksIn(text).filter(
+    (at) => !pairs.some(({ 0: pair, index }) => index < at && at < index + pair.length),
+  );
   let [start, end] = [0, 0];
-  for (const next of [...breaksIn(text), text.length]) {
+  for (const next of [...breaks, text.length]) {
     if (end > start && brush.width(text.slice(start, next)) > room) {
       lines.push(text.slice(start, end));
       start = startAfter(text, end);
