@@ -716,7 +716,7 @@ async function showsFiveFigures(browser, address) {
   await page.close();
   const still = await browser.newPage({ javaScriptEnabled: false });
   await still.goto(where);
-  await still.getByText("R2 is cut off, and appends two entries").waitFor({ state: "visible" });
+  await still.getByText("R2 appended two entries").waitFor({ state: "visible" });
   await still.close();
 }
 
