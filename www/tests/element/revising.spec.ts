@@ -161,6 +161,7 @@ test("a pasted poster is kept, and “Include a picture” draws its moment", as
     'poster="0.345"',
     'poster="0.1" data-poster="0.345"',
     'data-poster="0.1" poster="0.345"',
+    'data-poster="0.345"',
   ]) {
     await paste(tag(posters));
     expect(await code.inputValue()).toContain(tag('data-poster="0.345"'));
