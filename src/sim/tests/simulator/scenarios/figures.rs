@@ -74,7 +74,7 @@ fn a_lost_entry_is_sent_until_every_follower_has_it() {
     };
     let [r1, r2, r3] = [R1, R2, R3].map(Endpoint::Replica);
     assert_eq!(
-        in_flight(at_time(280_000)),
+        in_flight(at_time(282_000)),
         [(AppendEntries, r2, LOST), (AppendEntries, r3, LOST)]
     );
     // The gallery says that this heartbeat is empty, unlike that of the paper's Figure 2.
@@ -84,7 +84,7 @@ fn a_lost_entry_is_sent_until_every_follower_has_it() {
     );
     assert_eq!(in_flight(at(3)), [(AppendRejected, r1, !LOST); 2]);
     assert_eq!(
-        in_flight(at_time(490_000)),
+        in_flight(at_time(496_000)),
         [(AppendEntries, r2, !LOST), (AppendEntries, r3, LOST)]
     );
     assert_eq!(answers(&at(6)), [Answer::Written]);
