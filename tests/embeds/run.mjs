@@ -27,6 +27,7 @@ import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
 import { checkLicences } from "./licences.mjs";
 import { codeIsAccessible, keepsArrowKeys, linksArriveInWebKit, printsHeadingsWithFigures } from "./manual.mjs";
+import { unpacksInLittleMemory } from "./memory.mjs";
 import { matchesProgram } from "./node-command.mjs";
 import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
@@ -110,6 +111,7 @@ const SYSTEMS = {
       await answersMessages(browser, address);
       await usesLanguageFile(browser, site);
       await firstOfTwoWins(browser, address, site);
+      await unpacksInLittleMemory(browser, address);
       await takesDropsOnItselfOnly(browser, address);
       await hasInstruments(browser, address, site);
       await showsLessons(browser, address, site);
