@@ -133,7 +133,7 @@ test("at the level steps, a step over the user's action names it, and the future
   await button(cluster, "Step back").click();
   await expect(status).toHaveText("Next: R3 crashes.");
   await button(cluster, "Step forward").click();
-  await expect(status).toHaveText("Just now: R3 crashes.");
+  await expect(status).toHaveText(/^Just now: R3 crashes\. R3 has lost commitIndex/);
   await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
   await button(cluster, "Step back").click();
   await expect(status).toHaveText(/^Next: .*x = 3/);
