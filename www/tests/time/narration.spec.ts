@@ -162,7 +162,7 @@ test("a recording keeps its own captions under a built-in title, but not the bui
 });
 
 // The file of a later version has only the scenarios whose captions were new or had changed.
-for (const version of ["0.9.2", "0.9.3"]) {
+for (const version of ["0.9.2", "0.9.3", "0.9.4"]) {
   test(`each scenario keeps more than half of its captions of ${version}, so its recordings count as built-in`, ({
     lab,
   }) => {
