@@ -111,7 +111,7 @@ test("a table says so if the laboratory fails to load, and opens it after a retr
 });
 
 for (const end of ["the table has loaded", "the reader scrolls to it"]) {
-  test(`a cluster far below waits until ${end}`, async ({ page }) => {
+  test(`a cluster far below waits until ${end}`, { tag: "@full-site" }, async ({ page }) => {
     const release = await holdBack(page, /tables_bg/);
     const parts = await openLight(page, `${TABLE}<div style="height: 6000px"></div>${CLUSTER}`);
     await expect.poll(() => parts).toContain("tables_bg");
