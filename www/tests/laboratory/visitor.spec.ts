@@ -21,6 +21,10 @@ const PINNED_SEEDS = [
   418_248_627,
   // An answer arrives during a later action's account.
   152_833_234,
+  // A leader is elected while the first of several queued requests is being told.
+  356_141_201,
+  // A step back stops where “Put here” has delivered the form's earlier request.
+  356_141_212,
 ];
 
 function actionsOf(
@@ -142,6 +146,13 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
   );
   const latest = notable.filter(({ event }) => event === notable.at(-1)?.event);
   const actions = latest.flatMap(({ what }) => ("done" in what ? [what.done.action] : []));
+  // “Put here” first delivers the form's earlier request, which is an action of its own.
+  const endsDirectPut =
+    actions.some((action) => "deliver" in action || "leave" in action) &&
+    notices
+      .flatMap((notice) => actionIn(notice) ?? [])
+      .slice(-2)
+      .some((action) => "leave" in action);
   const conclusion = lab.controller.state.told?.at(-1);
   if (conclusion && line === textIn(factText(conclusion.fact))) {
     const later = notices.filter(({ event }) => event > conclusion.events);
@@ -151,7 +162,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
     ).toEqual([]);
   } else if (notable.length === 0) {
     expect(line, trail).toBe(factText({ kind: "opening" }));
-  } else if (actions.some((action) => "deliver" in action || "leave" in action)) {
+  } else if (endsDirectPut) {
     // The actions of “Put here” are one event for the reader.
     expect(line, trail).toContain(`put ${lastPair(notices)}`);
   } else {
