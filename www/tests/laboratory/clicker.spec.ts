@@ -304,8 +304,11 @@ function randomRun(seed: number) {
 test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, ({ lab }) => {
   const { controller } = lab;
   controller.pace.speed = 1 / 2;
-  // With the last seed, the same sentence occurs twice in a row.
-  for (const seed of [...seeds(EVERY_CASE ? 40 : 8, 1), 286_275_285]) {
+  const pinned = [
+    286_275_285, // The same sentence occurs twice in a row.
+    873_401_068, // A leader without a majority appends an attempt that is not followed.
+  ];
+  for (const seed of [...seeds(EVERY_CASE ? 40 : 8, 1), ...pinned]) {
     const below = generator(seed + 1);
     const forward = () => {
       press(lab);
@@ -425,6 +428,7 @@ test("stepping names the same winners, commits and answers as playing, by hand a
     286_275_283, // An action occurs at the moment of a note.
     286_275_546, // A candidate catches up in the frame in which its log is refused.
     555_000_103, // A log is repaired in the frame in which it does not match.
+    873_401_046, // A follower has caught up while the request's copies are on the disks.
   ];
   for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), ...pinned]) {
     const below = generator(seed);

@@ -27,6 +27,8 @@ export class RequestReporter implements Reporter {
   isOver = false;
   /** True once the request has had to wait. */
   hasWaited = false;
+  /** True if the request's next message may leave at any time, because only a disk holds it back. */
+  isOnDisk = false;
   readonly #request: CommandView;
   readonly #timeoutUs: number;
   readonly #finder: HopFinder;
@@ -73,7 +75,6 @@ export class RequestReporter implements Reporter {
     }
     this.#noteAttempt(current, change);
     const { hop, followedMessages } = this.#finder.locate(world, view, flight);
-    this.stopsUs = [this.#stopUs(hop, current, view)];
     const decisions = this.#decisions(current, change);
     const orphans = hop ? [] : this.#orphans(change);
     const found = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
@@ -86,6 +87,11 @@ export class RequestReporter implements Reporter {
     this.followedMessages = isWaiting
       ? []
       : [...followedMessages, ...orphans].filter(({ held }) => !held);
+    this.isOnDisk =
+      !isWaiting && followedMessages.length === 0 && view.replicas.some(({ writing }) => writing);
+    // A repeated attempt is not followed, but a leader may append it when it arrives.
+    const unfollowed = isWaiting ? flight.filter(({ from }) => from === -client) : [];
+    this.stopsUs = [this.#stopUs(hop, current, view), ...unfollowed.map((it) => it.view.arrive_us)];
     // A client that has left gets no answer, and does not retry.
     this.isOver = Boolean(away) && (isWaiting || decisions.length > 0);
     const isNews = step && (hop || !away) && this.#isNews(step, current, view);
