@@ -2,6 +2,7 @@
 import { type Action, MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
 import { actionIn } from "../../src/base/text/events/journal.js";
 import { noticeWeight } from "../../src/base/text/events/notices.js";
+import { runSummary } from "../../src/base/text/run-summary.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { hasConsequences } from "../../src/model/core/narrator/faults.js";
@@ -25,6 +26,8 @@ const PINNED_SEEDS = [
   356_141_201,
   // A step back stops where “Put here” has delivered the form's earlier request.
   356_141_212,
+  // A step back reaches the start of a link's run, where the line lists the actions.
+  815_436_275,
 ];
 
 function actionsOf(
@@ -153,13 +156,16 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
       .flatMap((notice) => actionIn(notice) ?? [])
       .slice(-2)
       .some((action) => "leave" in action);
-  const conclusion = lab.controller.state.told?.at(-1);
+  const { run, told } = lab.controller.state;
+  const conclusion = told?.at(-1);
   if (conclusion && line === textIn(factText(conclusion.fact))) {
     const later = notices.filter(({ event }) => event > conclusion.events);
     expect(
       later.filter((it) => needsSentence(it, notices)),
       trail,
     ).toEqual([]);
+  } else if (lab.view.events === 0 && run?.recorded.length) {
+    expect(line, trail).toBe(textIn(runSummary(run.recorded, run.scenario.timing.tick_us)));
   } else if (notable.length === 0) {
     expect(line, trail).toBe(factText({ kind: "opening" }));
   } else if (endsDirectPut) {
