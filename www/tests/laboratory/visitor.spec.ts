@@ -28,6 +28,8 @@ const PINNED_SEEDS = [
   356_141_212,
   // A step back reaches the start of a link's run, where the line lists the actions.
   815_436_275,
+  // “Put here” cuts off a fact that waits after an election's last sentence.
+  872_829_678,
 ];
 
 function actionsOf(
@@ -157,8 +159,11 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
       .slice(-2)
       .some((action) => "leave" in action);
   const { run, told } = lab.controller.state;
-  const conclusion = told?.at(-1);
-  if (conclusion && line === textIn(factText(conclusion.fact))) {
+  // The list may end with facts that an action has cut off. Those were never shown, and have no slide.
+  const conclusion = [told?.at(-1), told?.findLast(({ slide }) => slide)].find(
+    (it) => it && line === textIn(factText(it.fact)),
+  );
+  if (conclusion) {
     const later = notices.filter(({ event }) => event > conclusion.events);
     expect(
       later.filter((it) => needsSentence(it, notices)),
