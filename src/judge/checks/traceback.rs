@@ -378,14 +378,14 @@ mod tests {
             "/usr/lib/python3/dist-packages/",
             r"C:\raft\.venv\Lib\site-packages\",
         ] {
-            let [a, b, c, d] = ["a.py", "b.py", "c.py", "d.py"].map(String::from);
-            let [x, y, z] = ["x", "y", "z"].map(|file| format!("{packages}{file}.py"));
-            let json = String::from("/usr/lib/python3.12/json/encoder.py");
-            let shown = shown_paths(&[&a, &b, &c, &d, &x, &y, &z].map(String::clone));
-            assert_eq!(shown, [b, c, d]);
+            let own = ["a.py", "b.py", "c.py", "d.py"].map(String::from);
+            let installed = ["x", "y", "z"].map(|file| format!("{packages}{file}.py"));
+            let json = JSON_FILES.map(|file| format!("/usr/lib/python3.12/json/{file}.py"));
+            let shown = shown_paths(&[&own[..], &installed].concat());
+            assert_eq!(shown, own[1..]);
             // The replica may itself be installed, and have only its launcher outside.
-            let shown = shown_paths(&[&a, &x, &y, &z, &json, &json].map(String::clone));
-            assert_eq!(shown, [a, y, z]);
+            let shown = shown_paths(&[&own[..1], &installed, &json].concat());
+            assert_eq!(shown, [&own[..1], &installed[1..]].concat());
         }
     }
 
