@@ -89,9 +89,10 @@ export class RequestReporter implements Reporter {
       : [...followedMessages, ...orphans].filter(({ held }) => !held);
     this.isOnDisk =
       !isWaiting && followedMessages.length === 0 && view.replicas.some(({ writing }) => writing);
-    // A repeated attempt is not followed, but a leader may append it when it arrives.
-    const unfollowed = isWaiting ? flight.filter(({ from }) => from === -client) : [];
-    this.stopsUs = [this.#stopUs(hop, current, view), ...unfollowed.map((it) => it.view.arrive_us)];
+    this.stopsUs = [
+      this.#stopUs(hop, current, view),
+      ...(isWaiting ? this.#appendsUs(change) : []),
+    ];
     // A client that has left gets no answer, and does not retry.
     this.isOver = Boolean(away) && (isWaiting || decisions.length > 0);
     const isNews = step && (hop || !away) && this.#isNews(step, current, view);
@@ -118,6 +119,19 @@ export class RequestReporter implements Reporter {
     const isStill = !hop || isWait(hop);
     const isUnknown = asked === undefined || (isStill && (isKept || awaitsDisk(view, asked)));
     return (isUnknown ? undefined : this.#deadlineUs) ?? view.now_us + USUAL_LATENCY_US / 2;
+  }
+
+  /**
+   * Returns the times at which a leader may append a repeated attempt, which is not followed. Each stop shortens a
+   * frame, so an endless wait must not stop at attempts that can bring no news.
+   */
+  #appendsUs({ view, flight }: Change): number[] {
+    const leaders = leadersIn(view).filter(({ id }) => !this.#stuck.has(id));
+    return flight
+      .filter(
+        ({ from, to }) => from === -this.#request.client && leaders.some(({ id }) => id === to),
+      )
+      .map((it) => it.view.arrive_us);
   }
 
   #noteLoss({ notices }: Change): void {
