@@ -80,7 +80,7 @@ fn allowed_instead(name: &str, value: &str) -> Option<String> {
         "layout" => (is_among(&word, LAYOUTS), LAYOUTS.into()),
         "poster" | "data-poster" => (
             is_time(value),
-            "seconds as the clock shows them, such as 0.332".into(),
+            "a time in seconds, such as 0.332".into(),
         ),
         "theme" => (is_among(value, THEMES), THEMES.into()),
         "parts" => {

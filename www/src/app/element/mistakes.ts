@@ -94,7 +94,7 @@ function allowedInstead(name: string, value: string): string | false {
     case "layout":
       return lacks(LAYOUTS, word);
     case "poster":
-      return posterUsIn(value) === undefined && "seconds as the clock shows them, such as 0.332";
+      return posterUsIn(value) === undefined && "a time in seconds, such as 0.332";
     case "theme":
       return lacks(["light", "dark"], value);
     case "parts": {
