@@ -123,10 +123,10 @@ export class RequestReporter implements Reporter {
 
   /**
    * Returns the times at which a leader may append a repeated attempt, which is not followed. Each stop shortens a
-   * frame, so an endless wait must not stop at attempts that can bring no news.
+   * frame, so stops at the attempts to other replicas too would slow a long wait down.
    */
   #appendsUs({ view, flight }: Change): number[] {
-    const leaders = leadersIn(view).filter(({ id }) => !this.#stuck.has(id));
+    const leaders = leadersIn(view);
     return flight
       .filter(
         ({ from, to }) => from === -this.#request.client && leaders.some(({ id }) => id === to),
