@@ -78,10 +78,7 @@ fn allowed_instead(name: &str, value: &str) -> Option<String> {
             LEVELS.into(),
         ),
         "layout" => (is_among(&word, LAYOUTS), LAYOUTS.into()),
-        "poster" | "data-poster" => (
-            is_time(value),
-            "a time in seconds, such as 0.332".into(),
-        ),
+        "poster" | "data-poster" => (is_time(value), "a time in seconds, such as 0.332".into()),
         "theme" => (is_among(value, THEMES), THEMES.into()),
         "parts" => {
             let mut parts = word.split(',').flat_map(str::split_whitespace);
