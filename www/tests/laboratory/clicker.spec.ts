@@ -83,6 +83,29 @@ test("a put at a stale leader and its repair take at most 30 presses", ({ lab })
   expect(kinds.length, kinds.join()).toBeLessThanOrEqual(30);
 });
 
+test("a press stops where a leader that is elected again appends a waiting request", ({ lab }) => {
+  lab.controller.pace.speed = 1 / 2;
+  lab.open({ seed: 1, replicas: 3, story: "" }, 1_000_000);
+  const leader = lab.view.leader ?? 0;
+  const [voter = 0, other = 0] = [1, 2, 3].filter((id) => id !== leader);
+  lab.apply({ crash: { replica: voter } });
+  lab.apply({ crash: { replica: other } });
+  lab.apply({ request: { operation: PUT } });
+  pressUntil(lab, "lacks_copies");
+  lab.apply({ crash: { replica: leader } });
+  lab.apply({ restart: { replica: leader } });
+  lab.apply({ restart: { replica: voter } });
+  pressUntil(lab, "elected");
+  lab.apply({ crash: { replica: voter } });
+  pressUntil(lab, "lacks_copies");
+  expect(lab.controller.state.line?.fact).toMatchObject({ kind: "lacks_copies", leader, index: 4 });
+  const lastIndex = () => lab.view.replicas[leader - 1]?.log.last_index;
+  expect(lastIndex()).toBe(4);
+  lab.goTo(lab.view.now_us - 1);
+  lab.drawFrame();
+  expect(lastIndex()).toBe(3);
+});
+
 test("a second press goes on to the next sentence at once, and skips none", ({ lab }) => {
   begin(lab);
   lab.apply(CRASH);
