@@ -8,8 +8,7 @@ use std::path::{Path, PathBuf};
 use super::{build_inputs, cargo, packages};
 
 /// The sources whose tests read other files of the checkout.
-const ONLY_FOR_TESTS: [(&str, &str); 5] = [
-    ("src/cli/promises.rs", "command-line.txt"),
+const ONLY_FOR_TESTS: [(&str, &str); 4] = [
     ("src/link/tests.rs", "bytes.txt"),
     ("src/link/tests.rs", "pins.rs"),
     ("src/raft/lib.rs", "library.md"),
