@@ -5,7 +5,6 @@ use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
 pub(super) use raftarium::adapters::error::{unread, unwritten};
-use raftarium::document;
 
 use super::CliError;
 
@@ -24,7 +23,7 @@ pub(super) fn open(file: &Path) -> io::Result<Box<dyn Read>> {
 /// Returns bytes in UTF-8 or UTF-16 as text, as far as they can be decoded. That is enough to find their kind.
 pub(super) fn decoded(bytes: &[u8]) -> String {
     let mut narrow = Vec::new();
-    let _ = document::utf_8(bytes).and_then(|mut text| text.read_to_end(&mut narrow));
+    let _ = raftarium_input::utf_8(bytes).and_then(|mut text| text.read_to_end(&mut narrow));
     String::from_utf8_lossy(&narrow)
         .trim_start_matches('\u{feff}')
         .to_owned()

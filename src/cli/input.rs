@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use raftarium::entrance::InputKind;
 use raftarium::figure::Table;
 use raftarium::sim::scenario::Shipped;
-use raftarium::{document, story};
+use raftarium::story;
 
 use super::judge::quoted;
 use super::{CliError, files, scenarios};
@@ -73,7 +73,7 @@ impl Input {
 
     /// Reads the input as text in UTF-8 or UTF-16. Fails if the text is longer than `bytes_max`.
     pub(super) fn text(&mut self, bytes_max: usize) -> Result<String, CliError> {
-        let bytes = document::utf_8(self.reader()).and_then(|text| at_most(text, bytes_max));
+        let bytes = raftarium_input::utf_8(self.reader()).and_then(|text| at_most(text, bytes_max));
         let bytes = bytes.map_err(|error| self.error(files::unread(&error)))?;
         if bytes.len() > bytes_max {
             return Err(self.error(format!("it is too long; at most {bytes_max} bytes")));
