@@ -48,7 +48,7 @@ export function checkStore(site, run) {
   checkTypes(site, run);
 
   assert.ok(env.RAFTARIUM_PROGRAM, "`cargo xtask test embeds` sets RAFTARIUM_PROGRAM");
-  const judge = "judge --strict --lock-step --seed 1 --wait 60 --report run.html --".split(" ");
+  const judge = "judge --strict --lock-step --seed 1 --wait 60 --out run.html --".split(" ");
   run(site, env.RAFTARIUM_PROGRAM, ...judge, execPath, join(examples, "replica.mjs"));
   assert.ok(readFileSync(join(site, "run.html"), "utf8").includes('"snapshot":true'), "the run has a snapshot");
 }

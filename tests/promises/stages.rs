@@ -57,7 +57,7 @@ fn a_printed_command_repeats_the_run_of_its_stage() {
         // Ignore a failure, because the file may not exist.
         let _ = fs::remove_file(&report);
         let mut judge = program::command();
-        judge.args(options).arg("--report").arg(&report);
+        judge.args(options).arg("--out").arg(&report);
         let output = judge.arg("--").arg(&node).output().expect("it starts");
         assert!(report.exists(), "{command}: {}", program::stderr(&output));
         let now = outline(output.status.code(), &run_in(&report));

@@ -101,7 +101,7 @@ fn shards_add_up_to_the_campaign_that_they_are_shards_of() {
 #[test]
 fn a_life_is_replayed_from_its_seed_or_from_its_file() {
     let file = path("life.json");
-    let lived = raftarium(&["replay", "--seed", "5", "--json", "--save", text(&file)]);
+    let lived = raftarium(&["replay", "--seed", "5", "--json", "--out", text(&file)]);
     assert_eq!(lived.status.code(), Some(0), "{}", stderr(&lived));
     let replayed = raftarium(&["replay", text(&file), "--json"]);
     assert_eq!(stdout(&replayed), stdout(&lived));
@@ -212,7 +212,7 @@ fn flawed(flaw: &str) -> [&str; 4] {
 fn a_failure_is_shrunk_to_a_scenario_that_fails_alike() {
     let life = path("life-with-a-flaw.json");
     let flawed = flawed("half-is-majority");
-    let lived = raftarium(&[&["replay", "--json", "--save", text(&life)], &flawed[..]].concat());
+    let lived = raftarium(&[&["replay", "--json", "--out", text(&life)], &flawed[..]].concat());
     let found = json(&lived)["failure"]["property"].clone();
     let whole: Value = serde_json::from_str(&std::fs::read_to_string(&life).expect("it is there"))
         .expect("it is JSON");

@@ -16,7 +16,7 @@ fn a_variant_is_found_saved_replayed_and_shrunk_like_a_flaw() {
         "30..130",
         "--flaw",
         BUG,
-        "--save",
+        "--out",
         text(&folder),
     ]);
     assert_eq!(hunt.status.code(), Some(1), "{}", stderr(&hunt));

@@ -17,8 +17,8 @@ fn a_table_gives_answers_a_picture_and_a_link() {
     let answers: Value = figure(&["--json"]).parse().unwrap();
     let fields = ["occurs", "winners", "safe_through"].map(|name| &answers[name]);
     assert_eq!(json!(fields), json!([true, ["S2", "S3"], 2]));
-    assert!(figure(&["--svg"]).contains("can win"));
-    assert!(!figure(&["--svg", "--no-answers"]).contains("win"));
+    assert!(figure(&["--out"]).contains("can win"));
+    assert!(!figure(&["--out", "--no-answers"]).contains("win"));
 
     let ran = raftarium(&["run", figure(&["--link"]).trim()]);
     let said = stdout(&ran);

@@ -153,8 +153,8 @@ fn a_run_is_exported_for_other_tools() {
         ),
         (&["history", "--from", "1"], "--from: a history must begin"),
         (
-            &["tla", "--dark"],
-            "--dark: it applies only to the format svg",
+            &["tla", "--theme", "dark"],
+            "--theme: it applies only to the format svg",
         ),
         (&["jsonl", "--until", "soon"], "--until"),
         (&["pdf"], "pdf"),

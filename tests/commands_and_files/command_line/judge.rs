@@ -156,7 +156,7 @@ fn a_line_without_end_is_cut_off() {
 fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
     let report = file("judged.html", "");
     wrong(
-        &["--report", "../judged.html", "--nodes", "1", "--wait", "60"],
+        &["--out", "../judged.html", "--nodes", "1", "--wait", "60"],
         &["sh", "-c", "echo '</script><b>' >&2; echo hello; sleep 60"],
     );
     let page = fs::read_to_string(report).expect("it was written");

@@ -97,11 +97,11 @@ fn assert_refused(folder: &Path, line: &str, advice: &str) -> Output {
 fn no_output_replaces_an_input_even_with_force() {
     let folder = folder();
     let other_names = [
-        "story a.txt --svg hard.svg",
+        "story a.txt --out hard.svg",
         #[cfg(unix)]
-        "story a.txt --svg soft.svg",
+        "story a.txt --out soft.svg",
         #[cfg(windows)]
-        "story story.svg --svg STORY.SVG",
+        "story story.svg --out STORY.SVG",
     ];
     for line in cases()
         .always_refused
@@ -118,7 +118,7 @@ fn no_output_replaces_an_input_even_with_force() {
 fn only_force_replaces_a_file_that_the_option_could_not_have_written() {
     let mut lines = cases().refused_unless_forced;
     if cfg!(unix) {
-        lines.push("story b.txt --svg soft.svg".into());
+        lines.push("story b.txt --out soft.svg".into());
     }
     for line in &lines {
         let folder = folder();
@@ -198,10 +198,10 @@ fn a_dash_prints_exactly_the_file() {
 fn a_dash_is_refused_where_the_output_cannot_be_printed() {
     let folder = folder();
     for line in [
-        "judge --report - -- ./missing",
+        "judge --out - -- ./missing",
         "judge --stage store --gradescope - -- ./missing",
-        "go-test lab/raft --report -",
-        "swarm --seeds 1..2 --save -",
+        "go-test lab/raft --out -",
+        "swarm --seeds 1..2 --out -",
     ] {
         assert_refused(folder.path(), line, "give a name instead of -");
     }
@@ -211,7 +211,7 @@ fn a_dash_is_refused_where_the_output_cannot_be_printed() {
 #[cfg(unix)]
 fn the_summary_follows_the_output_in_a_redirected_standard_output() {
     let folder = folder();
-    let line = "replay scenario.json --save /dev/stdout";
+    let line = "replay scenario.json --out /dev/stdout";
     let file = folder.path().join("out");
     let mut command = program::command();
     command.current_dir(&folder).args(line.split(' '));
@@ -245,9 +245,9 @@ fn a_case_can_be_saved_again_and_a_device_takes_any_output() {
     let folder = folder();
     let device = if cfg!(windows) { "NUL" } else { "/dev/null" };
     for line in [
-        "replay scenario.json --save case",
-        "replay case --save case",
-        &format!("replay case --save {device}"),
+        "replay scenario.json --out case",
+        "replay case --out case",
+        &format!("replay case --out {device}"),
     ] {
         let output = run(folder.path(), line);
         assert!(output.status.success(), "{line}: {output:?}");

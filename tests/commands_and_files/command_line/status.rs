@@ -87,7 +87,7 @@ fn a_report_that_was_asked_for_and_not_written_is_no_pass() {
     let replica = example("maelstrom_node");
     let options = "judge --lock-step --seed 1 --nodes 1 --faults none --time 1 --wait 60";
     let mut arguments: Vec<&str> = options.split(' ').collect();
-    arguments.extend(["--report", "/dev/full", "--", text(&replica)]);
+    arguments.extend(["--out", "/dev/full", "--", text(&replica)]);
     let ended = writing_to(Stdio::piped(), &arguments);
     assert_eq!(ended.status.code(), Some(2), "{}", stderr(&ended));
     assert!(stderr(&ended).contains("the disk is full"));

@@ -39,7 +39,7 @@ fn a_story_gives_sentences_a_picture_and_a_link() {
         .to_owned()
     };
     assert!(printed(&[]).contains("A becomes the leader of term 1."));
-    assert!(printed(&["--svg"]).contains(">1. Elected.</text>"));
+    assert!(printed(&["--out"]).contains(">1. Elected.</text>"));
     assert_eq!(raftarium::story::open(&printed(&["--link"])).unwrap(), text);
 }
 
@@ -48,7 +48,7 @@ fn a_picture_follows_its_first_line_unless_a_flag_differs() {
     let text = "# lang=zh-CN theme=dark range=2 width=345pt\nbug: longest-log-wins\nreplicas: A B 丙\nA wins\nA -> all";
     let story = file("options.story", text);
     let run = |flags: &str| {
-        let start = ["story", story.to_str().unwrap(), "--svg", "-"];
+        let start = ["story", story.to_str().unwrap(), "--out", "-"];
         raftarium(
             &start
                 .into_iter()
@@ -94,7 +94,7 @@ fn a_picture_follows_its_first_line_unless_a_flag_differs() {
 fn doubts_and_bad_options_go_to_the_terminal_and_not_into_a_picture() {
     let table = file("doubtful.story", "# theme=pink\nLeader: 1 1\nB: 1\nC: 1");
     for command in ["story", "figure"] {
-        let output = raftarium(&[command, table.to_str().unwrap(), "--svg"]);
+        let output = raftarium(&[command, table.to_str().unwrap(), "--out"]);
         assert_eq!(output.status.code(), Some(0));
         assert!(
             stderr(&output).contains("Line 2") && stderr(&output).contains("write light or dark")
@@ -114,7 +114,7 @@ fn a_picture_with_answers_says_so_and_names_the_flag() {
         (&["--no-answers"], false),
         (&["--range", "1"], false),
     ] {
-        let output = raftarium(&[&["story", story.to_str().unwrap(), "--svg"], flags].concat());
+        let output = raftarium(&[&["story", story.to_str().unwrap(), "--out"], flags].concat());
         assert_eq!(stdout(&output).contains(">Yes. "), has_answer);
         assert_eq!(stderr(&output).contains("--no-answers"), has_answer);
     }
@@ -139,7 +139,7 @@ fn draw(text: &str, flags: &str) -> (tempfile::TempDir, std::process::Output) {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("a.txt"), text).unwrap();
     std::fs::write(folder.path().join("mine-2.svg"), "my drawing").unwrap();
-    let mut arguments = vec!["story", "a.txt", "--svg"];
+    let mut arguments = vec!["story", "a.txt", "--out"];
     arguments.extend(flags.split(' '));
     let output = crate::program::raftarium_in(folder.path(), &arguments);
     (folder, output)

@@ -35,7 +35,7 @@ fn a_file_is_replaced_whole_or_stays() {
     fs::write(&file, "{}").expect("it can be written");
     fs::set_permissions(&file, Permissions::from_mode(0o640)).expect("it is ours");
     symlink("mine.json", &link).expect("a link can be made");
-    let save = "trap '' XFSZ; ulimit -f 2; exec \"$0\" replay --seed 20 --force --save \"$1\"";
+    let save = "trap '' XFSZ; ulimit -f 2; exec \"$0\" replay --seed 20 --force --out \"$1\"";
     let full = Command::new("sh")
         .args(["-c", save, program::PATH, text(&link)])
         .output()
@@ -44,7 +44,7 @@ fn a_file_is_replaced_whole_or_stays() {
     assert_eq!(fs::read_to_string(&file).expect("it is there"), "{}");
     assert_eq!(names(&folder), ["link.json", "mine.json"]);
 
-    let saved = raftarium(&["replay", "--seed", "20", "--force", "--save", text(&link)]);
+    let saved = raftarium(&["replay", "--seed", "20", "--force", "--out", text(&link)]);
     assert_eq!(saved.status.code(), Some(0), "{}", stderr(&saved));
     assert!(link.is_symlink());
     let mode = fs::metadata(&file)
@@ -54,7 +54,7 @@ fn a_file_is_replaced_whole_or_stays() {
     assert_eq!(mode & 0o777, 0o640);
     assert!(fs::metadata(&file).expect("it is there").len() > 2048);
     assert_eq!(names(&folder), ["link.json", "mine.json"]);
-    let printed = raftarium(&["replay", "--seed", "20", "--save", "/dev/stdout"]);
+    let printed = raftarium(&["replay", "--seed", "20", "--out", "/dev/stdout"]);
     assert!(
         stdout(&printed).starts_with("{\"failure\":null,"),
         "{}",
@@ -85,7 +85,7 @@ fn a_file_of_a_colleague_keeps_its_owner_and_group() {
     assert!(copied.expect("it starts").success());
     for user in [USER, 0] {
         let mut replay = Command::new(&program);
-        replay.args(["replay", "--seed", "20", "--save", text(&file)]);
+        replay.args(["replay", "--seed", "20", "--out", text(&file)]);
         let saved = replay.uid(user).gid(GROUP).output().expect("it starts");
         assert!(saved.status.success(), "{saved:?}");
         let new = fs::metadata(&file).expect("it is there");
@@ -104,7 +104,7 @@ fn a_campaign_tells_its_result_though_a_file_can_not_be_saved() {
         "1..301",
         "--flaw",
         "votes-twice",
-        "--save",
+        "--out",
         text(&folder),
     ];
     let hunt = raftarium(&hunt);
@@ -129,7 +129,7 @@ mod real_time {
     fn a_campaign_that_is_interrupted_tells_its_result_and_how_to_go_on() {
         let folder = folder("interrupted").join("saved");
         let mut campaign = program::command()
-            .args(["swarm", "--seeds", "1..1000001", "--threads", "1", "--save"])
+            .args(["swarm", "--seeds", "1..1000001", "--threads", "1", "--out"])
             .arg(&folder)
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

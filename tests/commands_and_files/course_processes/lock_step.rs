@@ -99,7 +99,7 @@ mod with_python {
                 "ms ",
                 "latency gets no grade",
             ];
-            let said = says(&mut flawed(flaw, "--report run.html"), 0, &parts);
+            let said = says(&mut flawed(flaw, "--out run.html"), 0, &parts);
             assert!(
                 !said.contains("ms bonus") && !said.contains("attempts"),
                 "{said}"
@@ -129,7 +129,7 @@ mod with_python {
                 json!({ "lifetime": 5, "replicas": 3, "requests": 0 }),
             )],
         );
-        command.args("--lock-step --wait 60 --twice --report run.html -- python3".split(' '));
+        command.args("--lock-step --wait 60 --twice --out run.html -- python3".split(' '));
         says(
             command.arg(format!("{HERE}/library.py")),
             0,
@@ -150,7 +150,7 @@ mod with_python {
         let probes = format!("{HERE}/probes.py");
         let file = json!({ "lifetime": 5, "replicas": 3, "requests": 0 });
         let mut command = judge("probes", &[("one", file)]);
-        command.args("--lock-step --wait 60 --report run.html -- python3".split(' '));
+        command.args("--lock-step --wait 60 --out run.html -- python3".split(' '));
         says(command.arg(&probes).env_remove("PYTHONHASHSEED"), 0, &[]);
         let run = run_in(&folder("probes").join("run.html"));
         let lines = list(&run, "lines").filter_map(|line| line["text"].as_str());

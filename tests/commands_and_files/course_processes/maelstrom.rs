@@ -67,7 +67,7 @@ fn our_core_passes_the_strict_test_with_snapshots() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("strict-node.html");
     let report = path.to_str().expect("it is UTF-8");
     let _ = fs::remove_file(&path);
-    passes(&["--strict", "--lock-step", "--seed", "1", "--report", report]);
+    passes(&["--strict", "--lock-step", "--seed", "1", "--out", report]);
     let report = fs::read_to_string(path);
     assert!(
         report

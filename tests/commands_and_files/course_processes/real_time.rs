@@ -85,7 +85,7 @@ fn files_of_each_family_go_well() {
             "--wait",
             "60",
             "--json",
-            "--report",
+            "--out",
             "run.html",
             "--",
         ])

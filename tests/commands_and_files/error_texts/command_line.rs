@@ -164,12 +164,12 @@ fn a_file_that_cannot_be_written_is_told_of_in_plain_words() {
     };
     for (arguments, path, said) in [
         (
-            &["replay", "--seed", "1", "--save"][..],
+            &["replay", "--seed", "1", "--out"][..],
             &*nowhere,
             no_folder,
         ),
-        (&["replay", "--seed", "1", "--save"], folder, is_folder),
-        (&["replay", "--seed", "1", "--save"], &below, is_part),
+        (&["replay", "--seed", "1", "--out"], folder, is_folder),
+        (&["replay", "--seed", "1", "--out"], &below, is_part),
         (
             &[
                 "shrink",
@@ -185,12 +185,12 @@ fn a_file_that_cannot_be_written_is_told_of_in_plain_words() {
             no_folder,
         ),
         (
-            &["swarm", "--seeds", "1..2", "--save"],
+            &["swarm", "--seeds", "1..2", "--out"],
             &is_file,
             "this is a file, not a folder",
         ),
         #[cfg(unix)]
-        (&["swarm", "--seeds", "1..2", "--save"], &below, is_part),
+        (&["swarm", "--seeds", "1..2", "--out"], &below, is_part),
     ] {
         let output = raftarium(&[arguments, &[path]].concat());
         let told = String::from_utf8(output.stderr).expect("it prints UTF-8");

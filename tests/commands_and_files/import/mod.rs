@@ -19,12 +19,7 @@ fn path(name: &str) -> PathBuf {
 fn a_folder_is_told_and_gets_a_report() {
     let report = concat!(env!("CARGO_TARGET_TMPDIR"), "/imported.html");
     let _ = fs::remove_file(report);
-    let output = raftarium(&[
-        "import",
-        &path("store").to_string_lossy(),
-        "--report",
-        report,
-    ]);
+    let output = raftarium(&["import", &path("store").to_string_lossy(), "--out", report]);
     let said = String::from_utf8_lossy(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{said}");
     for line in [
@@ -62,7 +57,7 @@ b | 16:00:00.001 b2 [logterm: 2, index: 3] sent MsgVote request to a1 at term 3
 b | 16:00:02.001 b2 became candidate at term 4
 b | 16:00:02.001 b2 [logterm: 2, index: 3] sent MsgVote request to a1 at term 4";
     fs::write(log, text).expect("a temporary file can be written");
-    let output = raftarium(&["import", log, "--report", &format!("{log}.html")]);
+    let output = raftarium(&["import", log, "--out", &format!("{log}.html")]);
     let said = String::from_utf8_lossy(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{said}");
     for line in [

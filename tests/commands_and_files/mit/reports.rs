@@ -18,7 +18,7 @@ mod with_go {
             let tests =
                 "package raft\nimport \"testing\"\nfunc TestInitialElection2A(t *testing.T) {}";
             fs::write(path.with_file_name("test_test.go"), tests).expect("it can be written");
-            let options = "--stage 2B --seed 1 --report report.html".split(' ');
+            let options = "--stage 2B --seed 1 --out report.html".split(' ');
             let judged = with_recent_go(command())
                 .current_dir(&lab.folder)
                 .args(ARGUMENTS)

@@ -47,7 +47,7 @@ fn diagnosis(lab: &Path, test: &str) -> Value {
 fn equal_commands_and_killed_peers_draw_no_accusation() {
     let lab = lab_with("recorded correct", &[]);
     let summary = summary(
-        go_test(&lab, "--seeds 1 --report run.html").current_dir(&lab),
+        go_test(&lab, "--seeds 1 --out run.html").current_dir(&lab),
         0,
     );
     for test in 0..2 {
@@ -151,7 +151,7 @@ fn the_older_apply_message_is_recorded_and_a_pass_names_the_judge() {
         "recorded older",
         &[("CommandIndex", "Index"), ("CommandValid", "IsCommand")],
     );
-    let options = "--run Restarts --seeds 1 --report run.html";
+    let options = "--run Restarts --seeds 1 --out run.html";
     let text = printed(go_test(&lab, options).current_dir(&lab), 0);
     assert!(text.contains("raftarium judge --protocol mit "), "{text}");
     assert!(
@@ -315,7 +315,7 @@ fn a_lost_call_that_overtakes_an_equal_one_hides_no_reply() {
         ("req := struct{ args []byte }{qb.Bytes()}", FORWARDS),
     ];
     let lab = lab_with("recorded overtaking", &edits);
-    let options = "--run Restarts --seeds 1 --report run.html";
+    let options = "--run Restarts --seeds 1 --out run.html";
     let summary = summary(go_test(&lab, options).current_dir(&lab), 0);
     assert_eq!(
         summary["tests"][0]["first_passed"]["diagnosis"],

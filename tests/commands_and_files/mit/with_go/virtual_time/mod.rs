@@ -36,7 +36,7 @@ fn result(lab: &Lab, options: &str) -> Json {
 
 /// Returns the run that the report shows.
 fn run(lab: &Lab, options: &str) -> Json {
-    ladder(lab, &format!("{options} --report report.html"));
+    ladder(lab, &format!("{options} --out report.html"));
     run_in(&lab.folder.join("report.html"))
 }
 
@@ -57,7 +57,7 @@ fn warnings(result: &Json) -> Vec<&Json> {
 fn a_correct_solution_reaches_and_passes_every_test_and_its_folder_is_unchanged() {
     let lab = Lab::new("correct", Layout::Old, &[]);
     let before = lab.files();
-    let ladder = ladder(&lab, "--seeds 3 --report report.html");
+    let ladder = ladder(&lab, "--seeds 3 --out report.html");
     assert_eq!(ladder["clean"], true, "{ladder:#}");
     let parts = items(&ladder["stages"]);
     let tests: Vec<_> = parts
