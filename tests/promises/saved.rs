@@ -80,8 +80,10 @@ fn older_runs_go_on_to_their_end() {
 
 #[test]
 fn a_link_keeps_its_further_rules() {
-    let opened = raftarium::link::open_with_rules(include_str!("saved/rules.link")).unwrap();
+    let opened = raftarium::link::open(include_str!("saved/rules.link")).unwrap();
     let rules = opened
+        .recording
+        .scenario
         .rules
         .iter()
         .map(|rule| (rule.name.name(), rule.replica.map(|id| id.0)));

@@ -5,7 +5,6 @@
 use std::fs::read_to_string;
 
 use raftarium::document::Document;
-use raftarium::sim::scenario::Ruled;
 use raftarium::story;
 use serde_json::Value;
 
@@ -55,15 +54,14 @@ fn runs_with_rules_replay_exactly_from_their_files_and_links() {
         let [file, link] = ["json", "link"].map(|extension| {
             let file = format!("{path}.{extension}");
             assert_prints("replay", &file, &printed);
-            let Ruled { value, rules } =
-                Document::read_with_rules(&read_to_string(file).unwrap()).unwrap();
-            assert!(!rules.is_empty(), "{path}");
-            let run = value.into_recording().unwrap();
+            let document = Document::read(&read_to_string(file).unwrap()).unwrap();
+            let run = document.into_recording().unwrap();
+            assert!(!run.scenario.rules.is_empty(), "{path}");
             // `replay` ends at a bug's first failure, but the page goes on to the saved moment.
             let shown = run.shown.expect("the page saves its moment");
-            let world = run.replay_with_rules(&rules, shown.events).unwrap();
+            let world = run.replay(shown.events).unwrap();
             assert!(shown.digest.is_some() && shown.is_as_shown(&world));
-            (rules, run.interventions, shown)
+            (run.scenario.rules, run.interventions, shown)
         });
         assert_eq!(file, link, "{path}");
     }

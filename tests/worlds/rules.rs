@@ -1,16 +1,16 @@
-//! A run's further rules: they reach the right replicas, travel in files and links, and are never dropped in silence.
+//! A run's further rules: they reach the right replicas, and travel in files and links.
 
-use raftarium::adversary::{Case, Effort, shrink_with_rules, simulate_with_rules};
+use raftarium::adversary::{Case, Effort, shrink, simulate_with};
 use raftarium::document::Document;
-use raftarium::lab::compare::{CompareOrder, Experiment};
-use raftarium::lab::read_with_rules;
-use raftarium::lab::search::{SearchOrder, search};
-use raftarium::link::{self, Shared, SharedView};
+use raftarium::lab::compare::Experiment;
+use raftarium::lab::read;
+use raftarium::lab::search::search;
+use raftarium::link::{Shared, SharedView};
 use raftarium::raft::variant::Variant;
 use raftarium::sim::action::Action;
 use raftarium::sim::notice::TraceEvent;
 use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{RuleName, Ruled, Rules, Scenario};
+use raftarium::sim::scenario::{RuleName, Rules, Scenario};
 use raftarium::sim::{Recorder, Recording, Timeline, World};
 use serde_json::{Value, json};
 
@@ -31,8 +31,7 @@ fn double_voter(replica: u16) -> Value {
 }
 
 fn world(scenario: &Value) -> World {
-    let Ruled { value, rules } = Scenario::from_json_with_rules(&scenario.to_string()).unwrap();
-    World::with_rules(value, 1, rules)
+    World::new(Scenario::from_json(&scenario.to_string()).unwrap(), 1)
 }
 
 fn act(world: &mut World, action: &str) {
@@ -80,45 +79,21 @@ fn a_directed_run_becomes_ordinary_and_keeps_its_flaws() {
 }
 
 #[test]
-fn files_and_links_carry_the_rules_and_older_functions_refuse_them() {
+fn files_and_links_carry_the_rules() {
     let mut world = world(&double_voter(2));
-    let run = Recorder::new(world.clone()).recording_with_rules();
+    let run = Recorder::new(world.clone()).recording();
     world.run_until(100_000);
-    let address = shared(run.value.clone()).link_with_rules(&run.rules);
-    let fragment = address.unwrap().fragment.unwrap();
+    let fragment = shared(run.clone()).link().unwrap().fragment.unwrap();
     let scenario = double_voter(2).to_string();
     // Without a behaviour, the recording is converted first.
     let by_hand = json!({ "scenario": double_voter(2), "seed": 1 }).to_string();
-    let case = run.rules.json_of(&Case::of_recording(run.value.clone(), 1));
-    for text in [&run.to_json(), &fragment, &scenario, &by_hand, &case] {
-        let Ruled { value, rules } = Document::read_with_rules(text).unwrap();
-        assert_eq!(rules, run.rules);
-        let recording = value.into_recording().unwrap();
-        let replayed = recording.replay_with_rules(&rules, world.events()).unwrap();
+    let case = json!(Case::of_recording(run.clone(), 1)).to_string();
+    let tree = Timeline::follow(run.clone()).unwrap().tree().to_json();
+    for text in [&run.to_json(), &fragment, &scenario, &by_hand, &case, &tree] {
+        let recording = Document::read(text).unwrap().into_recording().unwrap();
+        assert_eq!(recording.scenario.rules, *world.rules());
+        let replayed = recording.replay(world.events()).unwrap();
         assert_eq!(replayed.digest(), world.digest());
-        assert_eq!(Document::read(text).unwrap_err().path, "rules");
-    }
-    assert_eq!(Scenario::from_json(&scenario).unwrap_err().path, "rules");
-    assert_eq!(
-        Recording::from_json(&by_hand).unwrap_err().path,
-        "scenario.rules"
-    );
-    let refusal = link::open(&fragment).unwrap_err().to_string();
-    assert!(refusal.contains("further rules"), "{refusal}");
-}
-
-#[test]
-fn a_recording_that_has_lost_its_rules_is_not_replayed() {
-    let recorder = Recorder::new(world(&double_voter(2)));
-    let run = recorder.recording_with_rules();
-    let timeline = Timeline::follow_with_rules(run.value, &run.rules).unwrap();
-    assert_eq!(timeline.tree_with_rules().rules, run.rules);
-    for lost in [recorder.recording(), timeline.recording(), timeline.tree()] {
-        let refusal = lost.replay(1).unwrap_err().to_string();
-        assert!(refusal.contains("further rules"), "{refusal}");
-        assert!(Case::of_recording(lost.clone(), 1).replay(|_| ()).is_err());
-        assert!(shared(lost.clone()).link().is_err());
-        assert!(Timeline::follow(lost).is_err());
     }
 }
 
@@ -131,7 +106,7 @@ fn a_bad_rule_is_refused_with_its_path() {
         (rivals(&json!("votes-twice")), "rules"),
         (json!({ "network": { "rules": [] } }), "network.rules"),
     ] {
-        let error = Scenario::from_json_with_rules(&scenario.to_string()).unwrap_err();
+        let error = Scenario::from_json(&scenario.to_string()).unwrap_err();
         assert_eq!(error.path, path, "{error}");
     }
 }
@@ -143,24 +118,22 @@ fn the_instruments_run_with_the_rules() {
         "recording": recording, "from": { "events": 0, "at_us": 0 },
         "faults": [], "faults_max": 0, "for_us": 100_000, "seed": 1,
     });
-    let Ruled { value, rules } = read_with_rules(&order.to_string()).unwrap();
-    let report = search(&SearchOrder { rules, ..value }, |_| false).unwrap();
+    let report = search(&read(&order.to_string()).unwrap(), |_| false).unwrap();
     assert_eq!(report.find.unwrap().property, Some("write-before-send"));
 
     let situation = json!({ "recorded": { "recording": recording, "for_us": 100_000 } });
     let order = json!({ "situation": situation, "sides": [{}, {}] });
-    let Ruled { value, rules } = read_with_rules(&order.to_string()).unwrap();
-    let experiment = Experiment::new(CompareOrder { rules, ..value }).unwrap();
+    let experiment = Experiment::new(read(&order.to_string()).unwrap()).unwrap();
     let [run, _] = experiment.recordings(1);
-    let replayed = run.replay_with_rules(experiment.rules(), run.end.unwrap().events);
+    let replayed = run.replay(run.end.unwrap().events);
     assert!(replayed.unwrap().violation().is_some());
 }
 
 #[test]
 fn a_second_vote_is_named_and_its_run_can_be_shrunk() {
-    let Ruled { value, rules } = Recorder::new(world(&double_voter(2))).recording_with_rules();
-    let case = Case::of_recording(value, 100_000);
-    let failure = case.replay_with_rules(&rules, |_| ()).unwrap().0.unwrap();
+    let run = Recorder::new(world(&double_voter(2))).recording();
+    let case = Case::of_recording(run, 100_000);
+    let failure = case.replay(|_| ()).unwrap().0.unwrap();
     assert_eq!(failure.property, "write-before-send");
     let votes = "R2 voted twice in term 1, for R1 and then for R3";
     assert!(failure.what.starts_with(votes), "{}", failure.what);
@@ -169,8 +142,8 @@ fn a_second_vote_is_named_and_its_run_can_be_shrunk() {
         worlds_max: 50,
         seeds: 1,
     };
-    let Ruled { value, rules } = shrink_with_rules(&case, &rules, effort, |_, _| ()).unwrap();
-    let (again, _) = value.case.replay_with_rules(&rules, |_| ()).unwrap();
+    let shrunk = shrink(&case, effort, |_, _| ()).unwrap();
+    let (again, _) = shrunk.case.replay(|_| ()).unwrap();
     assert_eq!(again.unwrap().property, failure.property);
 }
 
@@ -183,7 +156,7 @@ fn no_variant_panics_and_a_correct_one_is_safe() {
         for seed in 1..=6 {
             let replica = (seed > 4).then_some(raftarium::raft::ReplicaId(1));
             let rules = Rules::fixes().with(name, replica);
-            let Some(failure) = simulate_with_rules(seed, None, &rules).failure else {
+            let Some(failure) = simulate_with(seed, None, &rules).failure else {
                 continue;
             };
             // A correct variant may be too slow for the adversary's deadlines.

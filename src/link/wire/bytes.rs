@@ -274,15 +274,15 @@ impl<'a> Reader<'a> {
 }
 
 /// Implements `Wire` for a struct with numbered fields: `record!(Type, "what it is" { 1: field, 2: field })`.
-/// A field without a number is a compile error, and so is a duplicate number. The fields of a
-/// `#[non_exhaustive]` struct end with `; ..`, and a test must check that none is missing.
+/// A field without a number is a compile error, and so is a duplicate number. A field that the link holds
+/// elsewhere follows a semicolon.
 macro_rules! record {
-    ($type:ident, $what:literal { $($number:literal: $field:ident),* $(,)? $(; $rest:tt)? }) => {
+    ($type:ident, $what:literal { $($number:literal: $field:ident),* $(,)? $(; $apart:ident)? }) => {
         impl Wire for $type {
             const FORM: Form = Form::Bytes;
 
             fn write(&self, usual: &Self, out: &mut Writer) {
-                let Self { $($field,)* $($rest)? } = self;
+                let Self { $($field,)* $($apart: _)? } = self;
                 $(out.field($number, $field, &usual.$field);)*
             }
 

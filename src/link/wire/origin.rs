@@ -81,9 +81,11 @@ impl Origin {
         Some(origin)
     }
 
-    /// True if the scenario differs from this origin at most in its narration.
+    /// True if the scenario differs from this origin at most in its narration, and in its rules, which a link holds
+    /// in a field of their own.
     fn is_world_of(&self, scenario: &Scenario) -> bool {
         let with_narration = Scenario {
+            rules: scenario.rules.clone(),
             story: scenario.story.clone(),
             ..self.scenario.clone()
         };

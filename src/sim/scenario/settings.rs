@@ -131,7 +131,6 @@ pub struct Link {
 /// client near the replica or far from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct ClientLink {
     /// The client. Client 1 is the user of the page.

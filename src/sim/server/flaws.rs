@@ -20,7 +20,7 @@ impl Server {
 
     /// Switches off a flaw of the whole cluster. A flaw that this replica alone was given stays for the whole run.
     pub(super) fn mend(&mut self, flaw: Flaw) {
-        if !self.rules.has(RuleName::Flaw(flaw), Some(self.id)) {
+        if !self.scenario.rules.has(RuleName::Flaw(flaw), Some(self.id)) {
             self.set_flaws(self.flaws.without(flaw));
         }
     }
@@ -30,7 +30,10 @@ impl Server {
     pub(super) fn change_rules(&mut self, now_us: u64) {
         let mut flaws = self.flaws;
         while self.rules_change_us <= now_us {
-            self.rules_change_us = self.rules.change(&mut flaws, self.id, self.rules_change_us);
+            self.rules_change_us =
+                self.scenario
+                    .rules
+                    .change(&mut flaws, self.id, self.rules_change_us);
         }
         self.set_flaws(flaws);
     }

@@ -24,18 +24,15 @@ use std::fs;
 
 use raftarium::raft::variant::{Variant, VariantKind};
 use raftarium::sim::property::harm::HarmKind;
-use raftarium::sim::scenario::{Ruled, Timers};
+use raftarium::sim::scenario::Timers;
 use raftarium::sim::{Recording, World};
 use raftarium::story::{self, Bugs, PerformedEvent, StoryPerformance, perform, take_over};
 use raftarium_sentence::Text;
 
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/story/examples");
 
-pub(crate) fn replayed(recording: &Ruled<Recording>) -> World {
-    let Ruled { value, rules } = recording;
-    value
-        .replay_with_rules(rules, value.end.unwrap().events)
-        .unwrap()
+pub(crate) fn replayed(recording: &Recording) -> World {
+    recording.replay(recording.end.unwrap().events).unwrap()
 }
 
 pub(crate) fn events(story: &StoryPerformance) -> impl Iterator<Item = &PerformedEvent> {

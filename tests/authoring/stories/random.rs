@@ -100,12 +100,7 @@ fn with_directions(rng: &mut Pcg32, text: &str, names: &[&str], leader: &str) ->
         }
     }
     let directed = lines.join("\n");
-    let run = |text| {
-        take_over(text, Bugs::On, usize::MAX)
-            .unwrap()
-            .value
-            .interventions
-    };
+    let run = |text| take_over(text, Bugs::On, usize::MAX).unwrap().interventions;
     assert_eq!(run(&directed), run(text), "{directed}");
     directed
 }

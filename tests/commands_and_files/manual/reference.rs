@@ -30,10 +30,6 @@ const SOURCES: &[&str] = &[
 /// The file that defines the groups of actions, whose table has no type.
 const GROUPS: &str = "src/sim/goal/actions.rs";
 
-/// The explanation of a scenario's field `rules`. The type `Scenario` is frozen and lacks it, so it has no doc comment.
-const RULES: &str = "[Changed rules](files.md#changed-rules) of Raft, each for all replicas or for one; at most 256. \
-    `raftarium flaws --rules` lists the names.";
-
 /// For each table: its heading, the type whose parts it lists, and the JSON template for its examples. An
 /// empty template means the scenario field named by the heading.
 const TABLES: &[(&str, &str, &str)] = &[
@@ -145,7 +141,7 @@ fn read(head: &str, of: &str, whole: &str, example: &str) -> Result<(), Scenario
         "Goal" | "ReplicaIs" | "Property" | GROUPS => {
             World::new(Scenario::default(), 1).pursue(vec![Goal::from_json(&text)?], 0)
         }
-        _ => Scenario::from_json_with_rules(&text).map(drop),
+        _ => Scenario::from_json(&text).map(drop),
     }
 }
 
@@ -222,8 +218,6 @@ fn comments() -> Comments {
             }
         }
     }
-    let scenario = comments.entry("Scenario").or_default();
-    scenario.insert("rules".into(), RULES.into());
     // Properties and flaws carry their own descriptions.
     let owned = |(name, text): (&str, &str)| (name.to_owned(), text.to_owned());
     let properties = WATCHED.iter().map(|it| (it.name, it.statement));

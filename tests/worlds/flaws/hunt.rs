@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use raftarium::adversary::{Effort, Failure, shrink, simulate_with};
 use raftarium::flaw::Flaw;
+use raftarium::sim::scenario::Rules;
 
 use super::pins;
 use crate::pins::is_update;
@@ -28,7 +29,7 @@ const BEFORE: u64 = 3;
 
 /// Returns the property that a seed's run breaks, and asserts that a replay breaks it at the same event.
 fn broken(seed: u64, flaw: Flaw) -> Option<String> {
-    let lived = simulate_with(seed, Some(flaw));
+    let lived = simulate_with(seed, Some(flaw), &Rules::default());
     let name = flaw.name();
     let (again, _) = lived.case.replay(|_| {}).expect("it can be replayed");
     let found = |it: &Failure| (it.property.clone(), it.event);
@@ -72,7 +73,7 @@ fn the_adversary_finds_every_flaw() {
 fn what_the_adversary_finds_is_shrunk() {
     let mut shortened = 0;
     for (number, (flaw, seed, property)) in pinned().enumerate() {
-        let whole = simulate_with(seed, Some(flaw)).case;
+        let whole = simulate_with(seed, Some(flaw), &Rules::default()).case;
         let effort = Effort {
             // To save time, only every fifth flaw gets enough worlds to try each simplification.
             worlds_max: if number.is_multiple_of(5) { 150 } else { 30 },

@@ -45,7 +45,6 @@ fn follow<O: Observer>(tracker: &mut Tracker<O>, timeline: &Timeline) -> Followe
     tracker
         .follow(FollowOrder {
             recording,
-            rules: timeline.world().rules().clone(),
             shown: all.now,
             end,
         })

@@ -6,7 +6,7 @@ use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
 use raftarium::lesson::{Lesson, Replayer, grade, hand_in, join_codes};
 use raftarium::link::{self, Shared, SharedView};
 use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{Ruled, Rules};
+use raftarium::sim::scenario::Rules;
 use raftarium::sim::{SeekRequest, SeekTo, Timeline};
 use raftarium::story::{Bugs, take_over};
 use serde_json::{Value, json};
@@ -36,9 +36,12 @@ fn read(file: &Value) -> Lesson {
     Lesson::read(&file.to_string()).unwrap()
 }
 
+fn rules(lesson: &Lesson) -> &Rules {
+    &lesson.recording.scenario.rules
+}
+
 fn attempt(exercise: &Lesson) -> Timeline {
-    let Ruled { value, rules } = exercise.recording_with_rules();
-    let mut timeline = Timeline::follow_with_rules(value, &rules).unwrap();
+    let mut timeline = Timeline::follow(exercise.recording()).unwrap();
     let start = SeekRequest::to(SeekTo::TimeUs(Rules::LIVE_US));
     timeline.seek(start).unwrap().finish();
     for action in SOLUTION {
@@ -48,14 +51,17 @@ fn attempt(exercise: &Lesson) -> Timeline {
 }
 
 fn code(exercise: &Lesson) -> String {
-    hand_in(exercise, &attempt(exercise).tree_with_rules().value).unwrap()
+    hand_in(exercise, &attempt(exercise).tree()).unwrap()
 }
 
 #[test]
 fn every_form_of_a_lesson_keeps_its_rules() {
     let file = file("bug: longest-log-wins at S3");
     let lesson = read(&file);
-    let shown: Vec<_> = lesson.rules.shown().map(|rule| rule.to_string()).collect();
+    let shown: Vec<_> = rules(&lesson)
+        .shown()
+        .map(|rule| rule.to_string())
+        .collect();
     assert_eq!(shown, ["longest-log-wins in R3"]);
     let shared = Shared {
         recording: lesson.recording.clone(),
@@ -63,41 +69,42 @@ fn every_form_of_a_lesson_keeps_its_rules() {
         shipped: None,
     };
     let mut linked = file.clone();
-    linked["recording"] = json!(shared.link_with_rules(&lesson.rules).unwrap().fragment);
+    linked["recording"] = json!(shared.link().unwrap().fragment);
+    let mut beside = file.clone();
+    let scenario = beside["recording"]["scenario"].as_object_mut().unwrap();
+    beside["rules"] = scenario.remove("rules").unwrap();
     let written = json!(lesson).to_string();
     assert_eq!(serde_json::from_str::<Lesson>(&written).unwrap(), lesson);
     for text in [
         file.to_string(),
         linked.to_string(),
+        beside.to_string(),
         written,
         lesson.link().unwrap(),
     ] {
-        assert_eq!(
-            Document::read_with_rules(&text).unwrap().rules,
-            lesson.rules
-        );
+        let run = Document::read(&text).unwrap().into_recording().unwrap();
+        assert_eq!(run.scenario.rules, *rules(&lesson));
         let graded = grade(&Lesson::read(&text).unwrap(), &code(&lesson)).unwrap();
         assert_eq!(graded.solved.unwrap().actions, 3);
     }
-    assert!(Timeline::follow(lesson.recording()).is_err());
 }
 
 #[test]
 fn a_code_counts_only_with_the_rules_of_its_exercise() {
     let flawed = read(&file("bug: longest-log-wins"));
     let mut other = flawed.clone();
-    other.rules = flawed
-        .rules
+    other.recording.scenario.rules = rules(&flawed)
         .iter()
         .filter(|rule| !rule.name.is_bug())
         .collect();
     let reason = |code: &str| grade(&other, code).unwrap().solved.unwrap_err();
     assert!(reason(&code(&other)).contains("not reached"));
     assert!(reason(&code(&flawed)).contains("different rules"));
+    assert!(hand_in(&other, &attempt(&flawed).tree()).is_err());
     assert!(join_codes(&[Some(&code(&flawed)), Some(&code(&other))]).is_err());
 
-    other.rules = flawed.rules.shown().chain(other.rules.iter()).collect();
-    assert_ne!(other.rules, flawed.rules);
+    other.recording.scenario.rules = rules(&flawed).shown().chain(rules(&other).iter()).collect();
+    assert_ne!(rules(&other), rules(&flawed));
     assert!(grade(&other, &code(&flawed)).unwrap().solved.is_ok());
 }
 
@@ -115,21 +122,21 @@ fn a_sheet_with_student_numbers_is_graded_and_can_be_watched() {
     grading.prepare(GradingOptions::default()).unwrap();
     assert_eq!(grading.finish().unwrap().solved(), (1, 2));
     let watched = grading.watch(&code, 1, "A").unwrap();
-    assert_eq!(link::open_with_rules(&watched).unwrap().rules, sheet.rules);
+    let opened = link::open(&watched).unwrap();
+    assert_eq!(opened.recording.scenario.rules, *rules(&sheet));
 }
 
 #[test]
 fn the_look_ahead_knows_that_a_harm_needs_the_bug_of_a_story() {
     for bug in ["bug: longest-log-wins", "bug: ignores-older-log"] {
         let lesson = read(&file(bug));
-        let Ruled { value, rules } = attempt(&lesson).recording_with_rules();
+        let recording = attempt(&lesson).recording();
         for (goal, needs_bug) in [
             (json!({ "leader": 1 }), true),
             (json!({ "running": 2 }), false),
         ] {
             let ahead = LookAhead::new(AttemptSoFar {
-                recording: value.clone(),
-                rules: rules.clone(),
+                recording: recording.clone(),
                 goals: vec![serde_json::from_value(goal).unwrap()],
                 from_us: Rules::LIVE_US,
                 now_us: UNTIL_US,

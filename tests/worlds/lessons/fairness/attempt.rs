@@ -47,7 +47,6 @@ impl<'a> Arena<'a> {
         let cases = task.not_yet.iter().map(|case| case.when.clone());
         let start = LookAhead::new(AttemptSoFar {
             recording: lesson.recording(),
-            rules: lesson.rules.clone(),
             goals: [task.goal.clone()].into_iter().chain(cases).collect(),
             from_us: start_us,
             now_us: start_us,

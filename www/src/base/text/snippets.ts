@@ -40,6 +40,8 @@ export interface WrittenLesson extends Partial<Omit<Lesson, "recording" | "steps
   readonly title: string;
   readonly recording?: string | Recording;
   readonly steps: readonly Step[];
+  /** Rules in addition to those of the recording. */
+  readonly rules?: Recording["scenario"]["rules"];
 }
 
 /** The page and the attributes of an author's frame, which the code for the same system keeps. */
