@@ -6,8 +6,7 @@ import { dirname, join } from "node:path";
 
 /** Checks the banners of the scripts and pages in a folder. Returns the texts of the licence files that they name. */
 export function licencesNamedIn(folder) {
-  // `raftarium.more.js` has no code.
-  const names = readdirSync(folder).filter((name) => /\.(m?js|html)$/.test(name) && name !== "raftarium.more.js");
+  const names = readdirSync(folder).filter((name) => /\.(m?js|html)$/.test(name));
   assert.notEqual(names.length, 0);
   return names.map((name) => {
     const file = join(folder, name);

@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
 import { pageBanner, withBanner } from "./banner.mjs";
-import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
+import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
 import { portableDeclarations } from "./declarations.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
@@ -33,10 +33,6 @@ mkdirSync(npm, { recursive: true });
 
 await putLight(folder);
 await standaloneScript(folder);
-writeFileSync(
-  join(folder, "raftarium.more.js"),
-  `${BYTE_ORDER_MARK}// Empty: raftarium.js has everything. This file is for pages that name it.\n`,
-);
 await script("src/app/embed/frame.ts", "embed.js", "iife", [], folder);
 const inFrame = withBanner(readFileSync(join(www, "packaging/embed.html"), "utf8"));
 writeFileSync(join(folder, "embed.html"), inFrame);

@@ -16,7 +16,6 @@ use crate::{build, setup};
 /// The packaged files that a user's page can refer to.
 const FILES: &[&str] = &[
     "raftarium.js",
-    "raftarium.more.js",
     "raftarium.html",
     "frame.html",
     "embed.html",
