@@ -78,7 +78,7 @@ export async function anyHost({ seed, steps }) {
   yard.append(...guests);
   const elements = [...bystanders, ...guests];
   // One cluster has its panels hidden.
-  if (guests[0]) guests[0].controls = "none";
+  if (guests[0]) guests[0].level = "none";
 
   /** @type {Simulation[]} Worlds that may be long gone. */
   const held = [];

@@ -55,7 +55,7 @@ for (const controls of ["all", "none"]) {
       await page.setViewportSize({ width, height: 900 });
       const cluster = await rehost(
         page,
-        `<raft-cluster scenario="leader-crash" paused controls=${controls}></raft-cluster>`,
+        `<raft-cluster scenario="leader-crash" paused level=${controls}></raft-cluster>`,
         "<style>:root { font-size: 62.5% } body { margin: 0 }</style>",
       );
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -82,7 +82,7 @@ async function clickOnRow(cluster: Locator, id: number): Promise<void> {
 test("in 200 pixels of height it keeps to them, and the rest is scrolled", async ({ page }) => {
   const cluster = await host(
     page,
-    `<raft-cluster style="height: 200px" controls="play" paused></raft-cluster>`,
+    `<raft-cluster style="height: 200px" level="play" paused></raft-cluster>`,
   );
   expect((await cluster.boundingBox())?.height).toBe(200);
   await clickOnRow(cluster, 5);
@@ -96,7 +96,7 @@ test("the mouse meets what it points at, however the host scales it", async ({ p
     const cluster = await rehost(
       page,
       `<main style="width: 760px; transform-origin: 0 0; ${scaled}">
-        <raft-cluster controls="steps" paused></raft-cluster>
+        <raft-cluster level="steps" paused></raft-cluster>
       </main>`,
     );
     for (const id of [1, 3, 4]) {
@@ -172,7 +172,7 @@ test("under a strict policy it logs nothing, and each thing on the stage has its
 });
 
 test("parts and controls are graded", async ({ sharedPage: page }) => {
-  const cluster = await host(page, "<raft-cluster controls='none' paused></raft-cluster>");
+  const cluster = await host(page, "<raft-cluster level='none' paused></raft-cluster>");
   const there = async () => {
     const names = ["scenario-picker", "timeline", "transport", "client-form", "side-panel"];
     const all = [...names, "narration-panel", "event-list", "stage"];
@@ -185,7 +185,7 @@ test("parts and controls are graded", async ({ sharedPage: page }) => {
     await call(cluster, (element) => element.updateComplete);
     await cluster.evaluate(
       (element, { controls, parts }) => {
-        element.setAttribute("controls", controls);
+        element.setAttribute("level", controls);
         if (parts === null) {
           element.removeAttribute("parts");
         } else {
@@ -213,7 +213,7 @@ test("parts and controls are graded", async ({ sharedPage: page }) => {
   await expect(why).toHaveCount(0);
   await set("play", "narration");
   expect(await there()).toEqual(["transport", "event-list"]);
-  await set("full", null);
+  await set("all", null);
   expect(await there()).toEqual([
     "scenario-picker",
     "timeline",
@@ -230,7 +230,7 @@ test("parts and controls are graded", async ({ sharedPage: page }) => {
 test("logs alone are acted on by their rows", async ({ sharedPage: page }) => {
   const cluster = await host(
     page,
-    "<raft-cluster controls='play' parts='logs' paused></raft-cluster>",
+    "<raft-cluster level='play' parts='logs' paused></raft-cluster>",
   );
   await clickOnStage(cluster, 3);
   await choose(cluster, "Crash");
@@ -384,7 +384,7 @@ test("what is set before the element is known is kept", async ({ page }) => {
       scenario: { replicas: 3 },
       seed: 77,
       speed: 2,
-      controls: "play",
+      level: "play",
       playing: false,
     });
     element.id = "early";
@@ -395,11 +395,11 @@ test("what is set before the element is known is kept", async ({ page }) => {
     await call(cluster, (element) => ({
       seed: element.seed,
       speed: element.speed,
-      controls: element.controls,
+      level: element.level,
       playing: element.playing,
       replicas: element.snapshot?.view.replicas.length,
     })),
-  ).toEqual({ seed: 77, speed: 2, controls: "play", playing: false, replicas: 3 });
+  ).toEqual({ seed: 77, speed: 2, level: "play", playing: false, replicas: 3 });
 });
 
 test("“At this moment” in “Embed” gives what shows this very moment elsewhere", async ({

@@ -84,7 +84,7 @@ test("a link can be read from `raft-ready` on, at every level of controls", asyn
     const links: unknown[] = [];
     for (const controls of ["none", "play", "steps", "all"]) {
       const element = document.createElement("raft-cluster");
-      element.controls = controls;
+      element.level = controls;
       const link = new Promise<string | undefined>((resolve) => {
         element.addEventListener("raft-ready", () => resolve(element.link));
       });
@@ -164,7 +164,7 @@ test("attributes work, and without controls there is the stage alone", async ({
   await openPage(page);
   await page.evaluate(() => {
     document.body.innerHTML = `<main style="width: 640px">
-      <raft-cluster scenario="replicated-put" seed="5" speed="2" controls="none" paused></raft-cluster>
+      <raft-cluster scenario="replicated-put" seed="5" speed="2" level="none" paused></raft-cluster>
     </main>`;
   });
   const cluster = page.locator("raft-cluster");

@@ -48,7 +48,7 @@ test("of sixteen elements those in sight run, and few others keep their memory",
     Array.from(
       { length: 16 },
       (_, place) =>
-        `<raft-cluster id="n${place}" controls="none" style="height: 400px" seed="1"></raft-cluster>`,
+        `<raft-cluster id="n${place}" level="none" style="height: 400px" seed="1"></raft-cluster>`,
     ).join(""),
   );
   const alive = () =>

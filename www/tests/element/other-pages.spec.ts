@@ -45,7 +45,7 @@ test("the level of the controls has a name that no tool knows, and its old one",
   await put(
     page,
     `<raft-cluster level="steps" controls paused></raft-cluster>
-     <raft-cluster controls="steps" paused></raft-cluster>`,
+     <raft-cluster level="steps" paused></raft-cluster>`,
   );
   for (const index of [0, 1]) {
     const cluster = page.locator("raft-cluster").nth(index);

@@ -263,8 +263,8 @@ test("older code and plain tags open, and a text that can't be read changes noth
   const link = saved("0.4.0/leader-crash.link")
     .trim()
     .replace(/^.*#|^/, "#");
-  await paste(`<iframe src="embed.html?controls=steps${link}" width="800"></iframe>`);
-  await expect(code).toHaveValue(/^<iframe src="embed.html\?controls=steps#run[^"]*" width="800">/);
+  await paste(`<iframe src="embed.html?level=steps${link}" width="800"></iframe>`);
+  await expect(code).toHaveValue(/^<iframe src="embed.html\?level=steps#run[^"]*" width="800">/);
   await paste(`See https://example.org/${link}, please.`);
   await expect(dialog.getByRole("status")).toHaveText("The figure is open.");
 

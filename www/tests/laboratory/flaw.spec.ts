@@ -51,7 +51,7 @@ test("a flawed scenario says so over the stage, in the menu, the narration and t
 
   // Without the controls, the note also shows the flaw's effect.
   await call(cluster, (element) => {
-    element.controls = "none";
+    element.level = "none";
   });
   await expect(cluster.getByRole("note")).toContainText(`${text}. A leader counts the copies`);
   await call(cluster, (element) => {

@@ -64,7 +64,7 @@ const DRAWS: readonly (keyof State)[] = [
 ];
 
 /** The properties whose values get a warning if they are not valid. */
-const CHECKED = ["level", "controls", "parts", "layout", "poster", "theme", "lang"] as const;
+const CHECKED = ["level", "parts", "layout", "poster", "theme", "lang"] as const;
 
 export class ClusterView implements ReactiveController {
   /** True if this code came with the page's script; see `included.ts`. */
@@ -151,7 +151,7 @@ export class ClusterView implements ReactiveController {
     if (changed.has("parts") && namesPanel(this.#host.parts)) {
       this.controller.showPanel("docked");
     }
-    if (["poster", "level", "controls", "parts"].some((name) => changed.has(name))) {
+    if (["poster", "level", "parts"].some((name) => changed.has(name))) {
       this.controller.redraw();
     }
     if (changed.has("layout")) {
@@ -177,7 +177,7 @@ export class ClusterView implements ReactiveController {
   #cluster() {
     const { controller } = this;
     const host = this.#host;
-    const controls = controlsIn(host.level ?? host.controls);
+    const controls = controlsIn(host.level);
     const parts = partsIn(host.parts, controls);
     // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
     const isGuided = parts.has("guide") || (host.parts === null && this.#hasLesson);

@@ -88,9 +88,7 @@ function allowedInstead(name: string, value: string): string | false {
   const lacks = (list: readonly string[], item: string) => !list.includes(item) && list.join(", ");
   switch (name) {
     case "level":
-    case "controls":
-      // `full` is the older name of `all`. XHTML writes a bare `controls` with its name as its value.
-      return word !== "full" && word !== "controls" && lacks(CONTROLS, word);
+      return lacks(CONTROLS, word);
     case "layout":
       return lacks(LAYOUTS, word);
     case "poster":

@@ -1,7 +1,4 @@
-/**
- * Parses the attributes `level` (or `controls`) and `parts`, with which a host chooses what the
- * element shows.
- */
+/** Parses the attributes `level` and `parts`, with which a host chooses what the element shows. */
 import { LAYOUTS } from "../../model/core/state.js";
 
 /**
@@ -11,8 +8,7 @@ import { LAYOUTS } from "../../model/core/state.js";
 export const CONTROLS = ["none", "play", "steps", "all"] as const;
 export type Controls = (typeof CONTROLS)[number];
 
-/** The names of the parts that can be shown. Later versions may add names, but never remove any. */
-// These names are promised: `story` is the narration, and `narration` is the list of events.
+/** The names of the parts that can be shown. `story` is the narration, and `narration` is the list of events. */
 export const PARTS = ["ring", "logs", "stores", "story", "narration", "form", "guide"] as const;
 export type PartName = (typeof PARTS)[number];
 
@@ -28,7 +24,7 @@ export const LABORATORY: readonly PartName[] = [
 /** The parts that are drawn on the canvas. */
 const STAGE: readonly PartName[] = ["ring", "logs", "stores"];
 
-/** Parses the level of controls. Any unknown value means `all`, including the older name `full`. */
+/** Parses the level of controls. Any unknown value means `all`. */
 export function controlsIn(text: string | null | undefined): Controls {
   return CONTROLS.find((name) => name === text?.trim().toLowerCase()) ?? "all";
 }

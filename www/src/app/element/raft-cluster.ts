@@ -67,7 +67,6 @@ export class RaftCluster extends anyDocument(LitElement) {
     instruments: { type: Boolean, noAccessor: true },
     playing: { attribute: false, noAccessor: true },
     level: {},
-    controls: {},
     parts: {},
     layout: {},
     poster: {},
@@ -75,11 +74,6 @@ export class RaftCluster extends anyDocument(LitElement) {
   };
   /** The level of controls: `none`, `play`, `steps` or `all`. */
   declare level: string | null;
-  /**
-   * The older name of `level`, which is still supported. In HTML, `controls` is a boolean
-   * attribute, so some tools strip its value.
-   */
-  declare controls: string | null;
   /** The names of the parts to show. See `options.ts`. */
   declare parts: string | null;
   /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
@@ -136,7 +130,6 @@ export class RaftCluster extends anyDocument(LitElement) {
   constructor() {
     super();
     this.level = null;
-    this.controls = "all";
     this.parts = null;
     keepUsedKeys(this);
     if (CLUSTER_VIEW.value) {

@@ -15,7 +15,7 @@ import { narratedStepsOf, narratedUs, stepsOf } from "./moments.js";
 import type { Original, Project } from "./work.js";
 
 /** These attributes say how a figure is played, which differs with and without own captions. */
-const PLAYBACK = ["parts", "level", "controls", "paused"];
+const PLAYBACK = ["parts", "level", "paused"];
 /** Without `parts`, a lesson would open in the guide. */
 const FIGURE_PARTS = "ring logs stores";
 const POSTER_EXPRESSION = /^(data-)?poster=/;
