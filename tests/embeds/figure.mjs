@@ -18,7 +18,7 @@ export async function isAFigure(browser, address, site) {
   const [, frame] = page.frames();
   await frame.evaluate(async () => {
     const cluster = document.querySelector("raft-cluster");
-    await cluster.loadWhole();
+    await cluster.loadFullModule();
     addEventListener("beforeprint", () => {
       globalThis.printed = cluster.shadowRoot.querySelector(".printout").textContent;
     });

@@ -93,7 +93,7 @@ export async function printsHeadingsWithFigures(firefox, address) {
   page.setDefaultTimeout(120_000);
   try {
     await page.goto(`${address}docs/gallery.html`);
-    await page.waitForFunction(() => document.querySelector("raft-cluster").loadWhole?.());
+    await page.waitForFunction(() => document.querySelector("raft-cluster").loadFullModule?.());
     await page.waitForFunction(() => [...document.querySelectorAll("raft-cluster")].every((it) => it.controller));
     const input = await page.pdf({ format: "A4", timeout: 120_000 });
     const sheets = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" }).normalize("NFKC").split("\f");

@@ -192,7 +192,9 @@ test.describe("by touch", () => {
     const touch = { pointerType: "touch", pointerId: 7, clientX: x, clientY: y, bubbles: true };
     const canvas = cluster.locator("raft-stage canvas.front");
     await canvas.dispatchEvent("pointerdown", touch);
-    await expect.poll(() => call(cluster, (element) => element.selected)).toEqual([2]);
+    await expect
+      .poll(() => call(cluster, (element) => element.controller.state.selected))
+      .toEqual([2]);
     await canvas.dispatchEvent("pointerup", touch);
   });
 });

@@ -88,11 +88,11 @@ test("a long status is a tab stop, and keeps the focus when a short one follows"
   const status = cluster.locator("p.status");
   await expect(status).toHaveAttribute("tabindex", "-1");
   await call(cluster, (element) => {
-    element.status = "A long sentence. ".repeat(60);
+    element.say("A long sentence. ".repeat(60));
   });
   await expectKeysToScroll(status);
   await call(cluster, (element) => {
-    element.status = "A short one.";
+    element.say("A short one.");
   });
   await expect(status).toHaveAttribute("tabindex", "-1");
   await expect(status).toBeFocused();

@@ -222,7 +222,7 @@ test("window and chosen entry survive a reload", async ({ page }) => {
   const again = page.locator("raft-cluster");
   await expect.poll(() => pin(again)).toBe(5);
   expect(await call(again, (element) => element.controller.state.logs.zoom)).toBe(1.5);
-  expect(await call(again, (element) => element.inspected)).toEqual({
+  expect(await call(again, (element) => element.controller.state.inspected)).toEqual({
     kind: "entry",
     replica: 2,
     index: 6,

@@ -90,7 +90,7 @@ test("a link can be read from `raft-ready` on, at every level of controls", asyn
       });
       document.body.append(element);
       element.scrollIntoView();
-      links.push((await link)?.slice(0, 5), await element.loadWhole());
+      links.push((await link)?.slice(0, 5), await element.loadFullModule());
       element.remove();
     }
     return links;

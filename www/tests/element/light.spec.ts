@@ -149,7 +149,7 @@ test("no other scenario starts while a lesson is on its way", async ({ page }) =
   const release = await holdBack(page, /guided-/);
   await openLight(page, '<raft-cluster scenario="lesson-3"></raft-cluster>');
   const cluster = page.locator("raft-cluster");
-  await call(cluster, (it) => it.loadWhole());
+  await call(cluster, (it) => it.loadFullModule());
   await nextFrames(page, 3);
   expect(await call(cluster, (it) => it.simulation === undefined)).toBe(true);
   release();

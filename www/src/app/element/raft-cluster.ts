@@ -246,35 +246,16 @@ export class RaftCluster extends anyDocument(LitElement) {
     return this.#view?.controller.shown.frame;
   }
 
-  get inspected(): Subject | undefined {
-    return this.#view?.controller.state.inspected;
-  }
-
-  set inspected(subject: Subject | undefined) {
-    this.inspect(subject);
-  }
-
-  get selected(): readonly number[] {
-    return this.#view?.controller.state.selected ?? [];
-  }
-
-  set selected(replicas: readonly number[]) {
-    this.select(replicas);
-  }
-
   /** The sentence in the status line, as it is displayed: in the reader's language. */
   get status(): string {
     return this.#view?.controller.state.status ?? "";
   }
 
-  set status(text: string) {
-    this.say(text);
-  }
-
   /**
-   * Loads the core, and resolves to true on success. The `raft-ready` event also signals success.
+   * Loads the full module, and resolves to true on success.
+   * @internal
    */
-  loadWhole(): Promise<boolean> {
+  loadFullModule(): Promise<boolean> {
     return CLUSTER_VIEW.load()
       .then(({ loadCore }) => loadCore())
       .then(

@@ -70,7 +70,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   /** Returns the only file with its text and kind, if it is one of ours. */
   async function recognised(files: readonly NamedFile[]) {
     const file = files.length === 1 ? files[0]?.file : undefined;
-    if (!file || file.size > RECOGNISED_BYTES_MAX || !(await cluster?.loadWhole())) {
+    if (!file || file.size > RECOGNISED_BYTES_MAX || !(await cluster?.loadFullModule())) {
       return undefined;
     }
     const text = await fileText(file).catch(() => "");
@@ -149,7 +149,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
     const likely = files.filter(({ name, file }) => name === file.name || /\.json$/i.test(name));
     // The simulator's files can only be recognised if the core loads. Logs can be opened without
     // it.
-    const canAsk = files.length <= FILES_MAX && (await cluster?.loadWhole());
+    const canAsk = files.length <= FILES_MAX && (await cluster?.loadFullModule());
     for (const { file } of canAsk ? likely : []) {
       const head = await headOf(file);
       if (isDocument(head)) {
