@@ -186,9 +186,7 @@ test("a first visit does not load the script for teachers", async ({ page }) => 
   expect(scripts.filter(isForTeachers)).toHaveLength(1);
 });
 
-test("each link to the manual leads to a page, and not to the redirect of a removed one", async ({
-  page,
-}) => {
+test("each link to the manual leads to a page", async ({ page }) => {
   await page.goto("./#teachers");
   const links = page.locator('raft-teachers a[href^="docs/"]');
   await expect(links.first()).toBeVisible();

@@ -102,11 +102,6 @@ pub(crate) fn faults(root: &Path, book: &Path, files: &[PathBuf]) -> Result<Vec<
     Ok(faults)
 }
 
-/// Returns the ids of a Markdown page's headings.
-pub(super) fn anchors(text: &str) -> BTreeSet<String> {
-    read(text).anchors
-}
-
 fn read(text: &str) -> Page {
     let mut page = Page::default();
     let mut heading: Option<String> = None;
