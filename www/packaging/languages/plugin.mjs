@@ -6,7 +6,6 @@ import { banner } from "../banner.mjs";
 import { BYTE_ORDER_MARK } from "../constants.mjs";
 import { PARTS } from "../split/plugin.mjs";
 import { compile, languageCodes, readCatalogue, TEXTS } from "./catalogue.mjs";
-import { prepareLanguage } from "./folder.mjs";
 import { parts } from "./parts.mjs";
 import { messages } from "./sources.mjs";
 
@@ -28,7 +27,7 @@ export function languages(build) {
     load: {
       filter: { id: /\/languages\/language-files\.ts$/ },
       handler() {
-        const preferred = prepareLanguage(env.RAFTARIUM_LANGUAGE ?? "");
+        const preferred = (env.RAFTARIUM_LANGUAGE ?? "").replaceAll("_", "-");
         const codes = languageCodes();
         const entries = (build === "single" ? [] : codes).map((code) => {
           const own = files().filter((file) => file.code === code);

@@ -109,7 +109,7 @@ export function writeCatalogue(/** @type {string} */ file, /** @type {Catalogue}
 }
 
 /** Replaces an entry's translation. Any form that would be lost stays in a comment. */
-export function replaceForms(
+function replaceForms(
   /** @type {Entry} */ entry,
   /** @type {string[]} */ forms,
   others = entry.msgstr,
@@ -127,7 +127,7 @@ export function replaceForms(
 }
 
 /** Adds or removes a flag, and keeps the others. @param {Entry} entry @param {string} flag @param {boolean} isSet */
-export function setFlag(entry, flag, isSet) {
+function setFlag(entry, flag, isSet) {
   entry.comments ??= {};
   const flags = new Set(entry.comments.flag?.split(/\s*[,\n]\s*/).filter(Boolean));
   if (isSet) flags.add(flag);

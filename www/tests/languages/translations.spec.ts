@@ -1,16 +1,14 @@
-/** Compiling, updating and converting translations. These tests need no browser. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+/** Compiling and updating translations. These tests need no browser. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { po } from "gettext-parser";
-import figure from "../../../src/text/en/figure.json" with { type: "json" };
 import {
   compile,
   languageCodes,
   pluralCategories,
   readCatalogue,
 } from "../../packaging/languages/catalogue.mjs";
-import { prepareLanguage } from "../../packaging/languages/folder.mjs";
 import { messages } from "../../packaging/languages/sources.mjs";
 import { pluralForms, problems, updated } from "../../packaging/languages/update.mjs";
 import { matching } from "../../src/base/languages/translations.js";
@@ -91,65 +89,12 @@ test("gettext's formula chooses the same plural form as the page", () => {
   }
 });
 
-test("a folder of version 0.4 becomes a gettext file that keeps every sentence", () => {
-  const texts = test.info().outputPath();
-  const plain = messages().filter(({ english }) => !english.includes("{"));
-  const nameIn = (subject: string) =>
-    plain.find(({ key }) => key.startsWith(subject))?.key.slice(subject.length) ?? "";
-  const [bench, stage] = [nameIn("workbench."), nameIn("stage-text.")];
-  const story = plain.find(({ file }) => file.includes("shipped"))?.english ?? "";
-  const files = {
-    "language.json": { code: "de" },
-    "harm.json": { titles: { two_votes: "Zwei Stimmen" } },
-    "counts.json": { entries: { one: "ein Eintrag", few: "wenige", other: "{count} Einträge" } },
-    "page.json": { all_stories: "Ausgemustert", learn: "{falsch}" },
-    "report.json": { nobody: "niemand" },
-    "figure.json": {
-      title: "Titel",
-      label_safe: "sicher",
-      refuser: "{names} ist",
-      refusers: "{names} sind",
-    },
-    "stage.json": { is_selected: ", markiert" },
-    "bench.json": { [bench]: "Werkbank" },
-    "stories/a.json": { [story]: "Erste Fassung", Gone: "Fort" },
-    "stories/b.json": { [story]: "Geschichte" },
-    [`stages/${stage}.md`]: "Aufgabe\n\n### Regeln\n\n- a\n\n### Tipp\n\nb\n",
-  };
-  for (const [name, content] of Object.entries(files)) {
-    const file = join(texts, "german", name);
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
-  }
-  expect(prepareLanguage("german", texts)).toBe("de");
-  expect(compile("de", readCatalogue("de", texts))).toEqual({
-    sentences: {
-      "harm.titles.two_votes": "Zwei Stimmen",
-      "counts.entries": { one: "ein Eintrag", other: "{count} Einträge" },
-      "lanes.nobody": "niemand",
-      "figure-labels.label_safe": "sicher",
-      "figure.refusers": { one: "{names} ist", other: "{names} sind" },
-      [`workbench.${bench}`]: "Werkbank",
-      [`stage-text.${stage}.task`]: expect.stringContaining("<h3>Regeln</h3>"),
-      [`stage-text.${stage}.hint`]: "<p>b</p>\n",
-    },
-    content: { [story]: "Geschichte", [figure.title]: "Titel" },
-  });
-  const text = readFileSync(join(texts, "de.po"), "utf8");
-  expect(
-    ["wenige", ", markiert", "Ausgemustert", "{falsch}", "Erste Fassung", '"Fort"'].filter(
-      (kept) => !text.includes(kept),
-    ),
-  ).toEqual([]);
-});
-
 test("a file may have gettext's name for its language, and a bad name is reported", () => {
   const texts = test.info().outputPath();
   writeFileSync(join(texts, "pt_BR.po"), 'msgctxt "a.changed" msgid "New" msgstr "Novo"');
   const { sentences } = compile("pt-BR", readCatalogue("pt-BR", texts), ENGLISH);
   expect(sentences).toEqual({ "a.changed": "Novo" });
   expect(languageCodes(texts)).toEqual(["pt-BR"]);
-  expect(prepareLanguage("pt_BR", texts)).toBe("pt-BR");
   writeFileSync(join(texts, "pt-BR.po"), "");
   expect(() => languageCodes(texts)).toThrow("pt_BR.po: another file");
   writeFileSync(join(texts, "be@latin.po"), "");
