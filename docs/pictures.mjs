@@ -114,7 +114,7 @@ async function showCourse(page) {
 async function showReport(page) {
   const read = (path) => readFile(new URL(path, import.meta.url), "utf8");
   const viewer = await read("../src/cli/judge/viewer.html");
-  const run = await read("../tests/promises/judged/old-answer.json");
+  const run = await read("../tests/saved/judged/old-answer.json");
   await page.setContent(viewer.replace('{"judged_run":0}', () => run.replaceAll("<", "\\u003c")));
   await page.getByRole("application").waitFor();
   await page.evaluate(() => new Promise(requestAnimationFrame));

@@ -35,7 +35,7 @@ RAFT = [
 COMMANDS = "--workspace --test=commands_and_files --"
 NOTES = [
     f"{COMMANDS} notes:: command_line::story::",
-    "--workspace --test=promises -- notes:: stories::",
+    "--workspace --test=saved -- notes:: stories::",
 ]
 STORY = ["--workspace --test=authoring -- stories::", *NOTES]
 OUTPUT = [f"{COMMANDS} outputs:: writing:: error_texts::command_line:: notes::"]

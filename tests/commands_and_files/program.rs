@@ -42,7 +42,7 @@ pub(crate) fn stderr_without_progress(output: &Output) -> String {
 }
 
 /// Returns the standard output on one line, so that a test does not depend on where its sentences are wrapped.
-#[allow(dead_code, reason = "the tests of the promises share this file")]
+#[allow(dead_code, reason = "the tests of saved files share this file")]
 pub(crate) fn unwrapped(output: &Output) -> String {
     stdout(output)
         .split_whitespace()

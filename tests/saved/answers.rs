@@ -1,4 +1,4 @@
-//! A teacher's answers and the table with points, which the page of commit a2521d80 saved into `saved/answers`.
+//! A teacher's answers and the table with points, which the page of commit a2521d80 saved into `files/answers`.
 //!
 //! The teacher assigned a row of the form and a file of the archive, ignored another file, and entered points by hand.
 
@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::program;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved/answers");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/answers");
 
 #[test]
 fn saved_answers_give_the_same_points_and_settle_the_folder() {

@@ -1,4 +1,4 @@
-//! Links and codes that commit a2521d80 wrote into `saved/catching-up`, when candidates caught up in the built-in
+//! Links and codes that commit a2521d80 wrote into `files/catching-up`, when candidates caught up in the built-in
 //! scenarios and the ready exercises.
 
 use raftarium::lesson::{Lesson, Replayer, grade};
@@ -6,9 +6,9 @@ use raftarium::link;
 use raftarium::sim::Timeline;
 
 /// Each line has a scenario's name, a link to a run of it, and the digest at the moment that the link shows.
-const LINKS: &str = include_str!("saved/catching-up/links.txt");
+const LINKS: &str = include_str!("files/catching-up/links.txt");
 /// Each line has an exercise's name, its link, a code that solves it, and the time at which the code reaches the goal.
-const CODES: &str = include_str!("saved/catching-up/codes.txt");
+const CODES: &str = include_str!("files/catching-up/codes.txt");
 
 fn fields<const COUNT: usize>(line: &str) -> [&str; COUNT] {
     let fields: Vec<&str> = line.split(' ').collect();
@@ -60,7 +60,7 @@ fn codes_solve_the_old_and_the_current_edition() {
 fn a_code_solves_the_task_of_a_built_in_story() {
     let story = Lesson::read("agreement").expect("it ships");
     let mut replayer = Replayer::new(&story).expect("it has tasks");
-    let result = replayer.replay(include_str!("saved/catching-up/agreement.code").trim());
+    let result = replayer.replay(include_str!("files/catching-up/agreement.code").trim());
     assert!(result.tasks[0].solved.is_ok(), "{result:?}");
 }
 

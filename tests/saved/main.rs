@@ -1,6 +1,4 @@
-//! Small programs as people wrote them with earlier versions, and files and links that these saved: all of it works with
-//! every later one. No promise in this folder is ever changed or dropped. `cargo xtask test embeds` compiles and
-//! runs those in TypeScript.
+//! Files and links that earlier versions saved. Every later version opens them, so none is ever changed or dropped.
 
 #![cfg(not(target_family = "wasm"))]
 
@@ -17,7 +15,7 @@ mod notes;
 #[expect(dead_code, reason = "the tests of `commands_and_files` use the rest")]
 #[path = "../commands_and_files/program.rs"]
 mod program;
-mod saved;
+mod runs;
 mod sheet;
 #[cfg(feature = "cli")]
 mod stages;

@@ -1,4 +1,4 @@
-//! The disks and messages of `kv::Node`s, which commit 210a56fe wrote into `saved/node`.
+//! The disks and messages of `kv::Node`s, which commit 210a56fe wrote into `files/node`.
 //!
 //! Nodes 1 to 3 began the cluster and took a snapshot. A leader that was cut off lost an entry. Then node 4 took
 //! the place of another node. Each `.records` file is the disk of a remaining voter, and the `.txt` file beside it
@@ -15,7 +15,7 @@ use raftarium::kv::{Answer, ClientId, Command, Logged, Node, Operation, Store};
 use raftarium::raft::{Membership, Message, Payload, ReplicaId};
 use serde_json::json;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved/node");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/node");
 const VOTERS: [u16; 3] = [1, 2, 4];
 const PAIRS: [(&str, &str); 3] = [("after", "the change"), ("grüße", "✓"), ("x", "swapped")];
 

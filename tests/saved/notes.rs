@@ -6,8 +6,8 @@ use std::path::Path;
 
 use crate::program::{files_in, raftarium_in, stderr};
 
-const SAVED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
-const STORY: &str = include_str!("saved/stories/questions.txt");
+const SAVED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files");
+const STORY: &str = include_str!("files/stories/questions.txt");
 
 fn publish(folder: &Path) {
     let output = raftarium_in(folder, &["notes", ".", "--out", "published"]);

@@ -1,4 +1,4 @@
-//! Runs, failures and links that earlier versions saved. `saved/digests` has what they printed of each.
+//! Runs, failures and links that earlier versions saved. `files/digests` has what they printed of each.
 
 use std::path::Path;
 
@@ -6,7 +6,7 @@ use raftarium::adversary::Case;
 use raftarium::document::Document;
 use raftarium::sim::Timeline;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files");
 /// As on the command line, for what does not say where it ends.
 const AFTER_US: u64 = 10_000_000;
 
@@ -80,7 +80,7 @@ fn older_runs_go_on_to_their_end() {
 
 #[test]
 fn a_link_keeps_its_further_rules() {
-    let opened = raftarium::link::open(include_str!("saved/rules.link")).unwrap();
+    let opened = raftarium::link::open(include_str!("files/rules.link")).unwrap();
     let rules = opened
         .recording
         .scenario

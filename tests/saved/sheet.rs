@@ -1,11 +1,11 @@
-//! A sheet, the link to it and students' codes, which commit 210a56fe wrote into `saved/sheet`.
+//! A sheet, the link to it and students' codes, which commit 210a56fe wrote into `files/sheet`.
 
 use raftarium::lesson::{Lesson, Replayed, Replayer};
 
-const FILE: &str = include_str!("saved/sheet/sheet.json");
-const LINK: &str = include_str!("saved/sheet/sheet.link");
+const FILE: &str = include_str!("files/sheet/sheet.json");
+const LINK: &str = include_str!("files/sheet/sheet.link");
 /// Each line has a code, and after it the [`result`] that it earned.
-const CODES: &str = include_str!("saved/sheet/codes.txt");
+const CODES: &str = include_str!("files/sheet/codes.txt");
 
 /// Describes a result without the reasons, whose wording may change.
 fn result(replayed: &Replayed) -> String {
@@ -43,12 +43,12 @@ fn the_link_holds_the_whole_sheet_except_its_solutions() {
     assert_eq!((link.title, link.own_seed), (file.title, true));
 }
 
-/// The page of commit bc2af024 saved this file. `www/tests/promises.spec.ts` continues from it.
+/// The page of commit bc2af024 saved this file. `www/tests/saved.spec.ts` continues from it.
 #[test]
 fn a_homework_file_earns_its_points() {
     let file = concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/tests/promises/saved/sheet/homework.json"
+        "/tests/saved/files/sheet/homework.json"
     );
     let work: serde_json::Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
     let sheet = Lesson::read(FILE).expect("it is a sheet");

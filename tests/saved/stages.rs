@@ -1,6 +1,6 @@
 //! The commands that repeat a stage's run, as commit 210a56fe gave them for `examples/maelstrom_node.rs`.
 //!
-//! In `saved/stages.txt`, the line after each command has the [`outline`] of its run.
+//! In `files/stages.txt`, the line after each command has the [`outline`] of its run.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +11,7 @@ use xxhash_rust::xxh64::xxh64;
 use crate::example::example;
 use crate::program;
 
-const SAVED: &str = include_str!("saved/stages.txt");
+const SAVED: &str = include_str!("files/stages.txt");
 
 /// The lists of a run, each with the fields that do not depend on the judge's wording.
 const LISTS: [(&str, &[&str]); 3] = [

@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::program::{raftarium, raftarium_in, stderr};
 use crate::tables::covers;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files");
 
 /// Returns the path of each saved item without its extension, and what was printed for it.
 fn saved_in(folder: &str) -> Vec<(String, Value)> {
@@ -69,7 +69,7 @@ fn runs_with_rules_replay_exactly_from_their_files_and_links() {
 
 #[test]
 fn notes_exercises_with_rules_and_runs_of_stories_have_the_same_results() {
-    for line in include_str!("saved/0.6.0/commands.jsonl").lines() {
+    for line in include_str!("files/0.6.0/commands.jsonl").lines() {
         let saved: Value = serde_json::from_str(line).expect("it is JSON");
         let command = saved["command"].as_str().expect("it has a command");
         let arguments: Vec<&str> = command.split(' ').collect();

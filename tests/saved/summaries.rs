@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::program::{raftarium_in, stderr};
 use crate::tables::covers;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved/0.6.0");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/0.6.0");
 
 /// The saved summaries of `swarm`, each with the options that made it.
 const SWARMS: [(&str, &str); 3] = [

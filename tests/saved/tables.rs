@@ -9,7 +9,7 @@ use crate::program::{raftarium, stderr};
 #[test]
 fn tables_have_the_same_logs_and_the_same_answers() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/promised-table.txt");
-    for line in include_str!("saved/0.4.0/tables.jsonl").lines() {
+    for line in include_str!("files/0.4.0/tables.jsonl").lines() {
         let saved: Value = serde_json::from_str(line).expect("it is JSON");
         let text = saved["text"].as_str().expect("it has a text");
         fs::write(file, text).expect("a temporary file can be written");

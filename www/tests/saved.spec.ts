@@ -1,7 +1,7 @@
 /**
  * A learner's progress in the lessons and the stages, as the page of commit 210a56fe saved it in the
  * browser, in a file and in links, and a test that commit a2521d80 kept. The files are in
- * `tests/promises/saved/page`. Those in `saved/0.4.0` are from commit 89625447.
+ * `tests/saved/files/page`. Those in `files/0.4.0` are from commit 89625447.
  */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
@@ -24,7 +24,7 @@ import {
 } from "./own/workbench.js";
 
 const saved = (name: string) =>
-  readFileSync(new URL(`../../tests/promises/saved/page/${name}`, import.meta.url), "utf8").trim();
+  readFileSync(new URL(`../../tests/saved/files/page/${name}`, import.meta.url), "utf8").trim();
 
 /** The progress that a link holds. Lessons and parts are counted from 0. */
 const IN_LINK = {

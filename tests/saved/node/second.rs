@@ -1,5 +1,5 @@
-//! The second version of records and snapshots, which commit a2521d80 wrote into `saved/node-2`, and commit
-//! 363d0bf4 into `saved/0.7.0/node`. The JavaScript `Node` of commit ec922bae wrote `saved/0.8.0/node`.
+//! The second version of records and snapshots, which commit a2521d80 wrote into `files/node-2`, and commit
+//! 363d0bf4 into `files/0.7.0/node`. The JavaScript `Node` of commit ec922bae wrote `files/0.8.0/node`.
 //!
 //! Nodes 1 to 3 began the cluster, and node 4 took the place of node 3. Each `.records` file is the disk of a remaining
 //! voter, and `joining.txt` has the messages that node 4 received, among them a snapshot.
@@ -14,15 +14,9 @@ use raftarium::raft::{Membership, ReplicaId};
 use super::{PAIRS, VOTERS, from_hex, pairs, run, start};
 
 const FOLDERS: [&str; 3] = [
-    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved/node-2"),
-    concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/promises/saved/0.7.0/node"
-    ),
-    concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/promises/saved/0.8.0/node"
-    ),
+    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/node-2"),
+    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/0.7.0/node"),
+    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/0.8.0/node"),
 ];
 
 fn disk(folder: &str, id: u16) -> Vec<u8> {

@@ -6,7 +6,7 @@ import { openScreen } from "../lessons/lesson-screens.js";
 import { violations } from "./axe.js";
 
 const REPORT = fileURLToPath(
-  new URL("../../../tests/promises/judged/old-answer.json", import.meta.url),
+  new URL("../../../tests/saved/judged/old-answer.json", import.meta.url),
 );
 
 /** The address of each page, the start of its title, and the part that arrives last. */

@@ -65,7 +65,7 @@ test("a paused cluster of fixed size repaints its canvases", async ({ page }) =>
 });
 
 test("a report repaints its canvases", async ({ page }) => {
-  const file = new URL("../../../tests/promises/judged/old-answer.json", import.meta.url);
+  const file = new URL("../../../tests/saved/judged/old-answer.json", import.meta.url);
   await page.goto("./#own");
   await page.evaluate(
     (text) => {

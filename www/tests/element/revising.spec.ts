@@ -11,7 +11,7 @@ import { EVERY_CASE, seeds } from "../wide.js";
 import { randomRun } from "./random-run.js";
 
 const saved = (name: string) =>
-  readFileSync(new URL(`../../../tests/promises/saved/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url), "utf8");
 
 const LINK = /#run[^"]*/.exec(saved("0.9.1/captions-and-picture.html"))?.[0] ?? "";
 const LESSON = { title: "Mine", recording: { scenario: {}, seed: 7 }, steps: [{ say: "First." }] };

@@ -101,7 +101,7 @@ test("a deposed leader does not confirm a put that its successor has committed",
 test("a link of version 0.8.0 keeps its requests at chosen replicas, and fixes no speed", ({
   lab,
 }) => {
-  const file = new URL("../../../tests/promises/saved/0.8.0/ask-here.link", import.meta.url);
+  const file = new URL("../../../tests/saved/files/0.8.0/ask-here.link", import.meta.url);
   lab.controller.pace.speed = 1 / 10;
   expect(lab.controller.open(readFileSync(file, "utf8"))).toBe(true);
   lab.drawFrame();

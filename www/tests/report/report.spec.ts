@@ -13,7 +13,7 @@ const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf
 const VIEWER = read("../../../src/cli/judge/viewer.html");
 /** A saved run, which every later version has to open. */
 const SAVED: Run & { failure: Failure } = JSON.parse(
-  read("../../../tests/promises/judged/old-answer.json"),
+  read("../../../tests/saved/judged/old-answer.json"),
 );
 
 test.use({ everyFrame: true, hasTouch: true });

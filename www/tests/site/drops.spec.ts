@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import { call, expect, openPage, test, view } from "../cluster.js";
 
 const saved = (name: string) =>
-  readFileSync(new URL(`../../../tests/promises/saved/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url), "utf8");
 
 const STORY = "replicas: S1 S2 S3\r\nS1 wins\r\nput x=1 at S1\r\nS1 sends to S2";
 const TABLE = "S1: 1 1 2\nS2: 1 1\nS3: 1";

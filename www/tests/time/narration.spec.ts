@@ -166,7 +166,7 @@ for (const version of ["0.9.2", "0.9.3", "0.9.4"]) {
   test(`each scenario keeps more than half of its captions of ${version}, so its recordings count as built-in`, ({
     lab,
   }) => {
-    const file = new URL(`../../../tests/promises/saved/${version}/captions.json`, import.meta.url);
+    const file = new URL(`../../../tests/saved/files/${version}/captions.json`, import.meta.url);
     const saved: Record<string, string[]> = JSON.parse(readFileSync(file, "utf8"));
     const takenForOwn = Object.entries(saved).filter(([name, captions]) => {
       lab.open(name);
