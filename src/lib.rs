@@ -38,10 +38,7 @@
 //! A native run is the same loop without the frames. The same scenario, seed and actions give the same digest
 //! after every event, natively and in every browser.
 //!
-//! # As a dependency
-//!
-//! The feature `cli`, on by default, adds the command line and its dependencies. A crate that needs only the
-//! library sets `default-features = false`. The page's wasm modules are packages of their own, in `src/wasm`.
+//! This crate serves Raftarium's own programs, and may change in any version. The library is `raftarium-raft`.
 
 #![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
@@ -91,7 +88,7 @@ pub use raftarium_raft::flaw;
 pub use raftarium_raft::{self as raft, kv, rng};
 pub use {raftarium_history as history, raftarium_sim as sim};
 
-/// The judge with the importers. Its Rust interface serves Raftarium's own programs, and is not stable.
+/// The judge with the importers.
 #[doc(hidden)]
 pub mod judge {
     #[cfg(not(target_family = "wasm"))]

@@ -13,7 +13,7 @@
 //! | Histories and logs write dates and times in many ways | [`time`] finds them |
 //! | `serde` words its errors for programmers, and repeats any amount of input | [`plain`] rewords them, and makes quoted input short and safe for a terminal |
 //!
-//! The package knows nothing of Raft. Only [`utf_8`] is promised, as `raftarium::document::utf_8`.
+//! The package knows nothing of Raft.
 
 #![forbid(unsafe_code)]
 
