@@ -1,7 +1,7 @@
 //! Passes the last index to send from a story to its [directed](crate::variant::Variant::Directed) leader.
 //!
-//! Actions and settings are frozen, so the index has no field of its own. It travels in `window_bytes`, which such a
-//! leader does not need, because it sends only probes. Saved runs hold the index there, so this can't change.
+//! The index travels in `window_bytes`, which such a leader does not need, because it sends only probes. Saved runs
+//! hold the index there, so this can't change.
 
 use crate::{LogIndex, Settings};
 

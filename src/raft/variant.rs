@@ -1,4 +1,4 @@
-//! Variants: changes to the protocol that the frozen list of [flaws](crate::flaw) has no room for.
+//! Variants: changes to the protocol other than the [flaws](crate::flaw).
 //!
 //! Like a flaw, a variant is a line beside its rule, and is off unless a run asks for it. Unlike a flaw, it may be
 //! correct, and it is fixed when the run starts. Files and links refer to a variant by its name, so neither the name
