@@ -100,7 +100,7 @@ function drawMessage({ from, to, kind, entries, granted, sentAt }) {
  */
 function drawCard(id, view, lastKey) {
   const { x, y } = place(id);
-  const title = `R${id} ${view?.role.replace("_", "-") ?? "crashed"}`;
+  const title = `R${id} ${view?.role ?? "crashed"}`;
   const leads = view?.role === "leader";
   pen.beginPath();
   pen.roundRect(x - CARD.width / 2, y - CARD.height / 2, CARD.width, CARD.height, 10);

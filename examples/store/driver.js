@@ -10,13 +10,17 @@ import { pageLeft } from "./lock.js";
 export const IDS = [1, 2, 3];
 export const LATENCY_MS = 300;
 const TICK_MS = 50;
+const REPLY_TIMEOUT_MS = 5_000; // As long as the longest election timeout.
 const DATABASE = "raftarium-example-store";
 const OPTIONS = {
   cluster: "example",
   voters: IDS,
   heartbeat_ticks: 16,
   election_timeout_ticks_min: 30, // Well above a round trip, which takes 12 ticks.
-  election_timeout_ticks_max: 100, // A cut-off leader steps down after one or two such timeouts.
+  election_timeout_ticks_max: 100,
+  pre_vote: false, // Without these three extensions, the elections are those of the paper.
+  check_quorum: false,
+  candidates_catch_up: false,
   snapshot_entries: 6,
 };
 
@@ -144,9 +148,9 @@ async function askUntilAnswered(request, onAttempt) {
 async function ask(id, request) {
   const node = nodes.get(id);
   if (!node) return { status: "unknown" };
-  // Here a node either replies or crashes. Across a network, the client also needs a timeout.
   return new Promise((resolve) => {
     waiting = { id, request: node.request(request), resolve };
+    setTimeout(resolve, REPLY_TIMEOUT_MS, { status: "unknown" }); // A cut-off leader never replies.
     flush(id, node);
   });
 }

@@ -40,6 +40,8 @@ export function checkStore(site, run) {
   for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program), ...bundleForServer(site, run, program)]) {
     assert.equal(execFileSync(execPath, [script], { cwd: site, encoding: "utf8", timeout: 120_000 }), "ok\ntrue\n2\n");
   }
+  writeFileSync(join(site, "paper.mjs"), program + blockWith("library.md", "const paper"));
+  assert.match(execFileSync(execPath, ["paper.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 }), /\ncandidate\n$/);
   writeFileSync(join(site, "elect.mjs"), blockWith("../../README.md", "new Node"));
   const printed = execFileSync(execPath, ["elect.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
   assert.match(printed, /^Node [012] is the leader/);

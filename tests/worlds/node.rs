@@ -9,7 +9,7 @@ use raftarium_raft::kv::node::{
 };
 use raftarium_raft::kv::{ClientId, Command, Node, Operation};
 use raftarium_raft::rng::Pcg32;
-use raftarium_raft::{Body, Durable, ReplicaId, Term};
+use raftarium_raft::{Body, Durable, ReplicaId, Role, Term};
 
 use crate::seeds::{has_few_seeds, seeds};
 
@@ -48,11 +48,12 @@ fn histories_are_linearizable_under_all_faults() {
     let mut counts = BTreeMap::new();
     for seed in seeds(0..60) {
         println!("seed {seed}");
-        let mut run = Run::new(seed, counts);
-        (0..1_500).for_each(|_| run.round());
-        run.heal();
-        assert_eq!(run.history.check(10_000_000), Verdict::Linearizable);
-        counts = run.counts;
+        let run = Run::new(seed, counts, |config| {
+            // Without the quorum check, a deposed leader stays in office and is asked for reads.
+            config.settings.check_quorum = seed.is_multiple_of(2);
+            config.settings.pre_vote = seed.is_multiple_of(2);
+        });
+        counts = run.complete();
     }
     println!("{counts:?}");
     if has_few_seeds() {
@@ -64,6 +65,7 @@ fn histories_are_linearizable_under_all_faults() {
         "redirect",
         "change of members",
         "snapshot sent",
+        "fetch",
         "torn append",
         "crash between write and send",
     ] {
@@ -71,16 +73,36 @@ fn histories_are_linearizable_under_all_faults() {
     }
 }
 
+#[test]
+fn without_the_extensions_an_outdated_candidate_fetches_nothing_and_gets_no_vote() {
+    let mut counts = BTreeMap::new();
+    for seed in seeds(0..30) {
+        println!("seed {seed}");
+        let run = Run::new(seed, counts, |config| {
+            config.settings.pre_vote = false;
+            config.settings.check_quorum = false;
+            config.candidates_catch_up = false;
+        });
+        counts = run.complete();
+        assert_eq!(counts.get("fetch"), None);
+    }
+    if !has_few_seeds() {
+        assert!(counts["outdated candidate"] >= 10, "{counts:?}");
+    }
+}
+
 impl Run {
-    fn new(seed: u64, counts: BTreeMap<&'static str, u32>) -> Self {
+    fn new(
+        seed: u64,
+        counts: BTreeMap<&'static str, u32>,
+        configure: impl Fn(&mut NodeConfig),
+    ) -> Self {
         let mut rng = Pcg32::new(seed, 0);
         let machine = |id| {
             let mut config = NodeConfig::new("random", ReplicaId(id), (0..3).map(ReplicaId));
             config.snapshot_entries = Some(1 + rng.below(30));
             config.settings.chunk_bytes = 50;
-            // Without the quorum check, a deposed leader stays in office and is asked for reads.
-            config.settings.check_quorum = seed.is_multiple_of(2);
-            config.settings.pre_vote = seed.is_multiple_of(2);
+            configure(&mut config);
             Machine {
                 node: Node::start(&config, seed, &[]).unwrap(),
                 config,
@@ -102,6 +124,14 @@ impl Run {
             leaders: BTreeMap::new(),
             counts,
         }
+    }
+
+    /// Runs with faults and then without, checks the history, and returns the counts of events.
+    fn complete(mut self) -> BTreeMap<&'static str, u32> {
+        (0..1_500).for_each(|_| self.round());
+        self.heal();
+        assert_eq!(self.history.check(10_000_000), Verdict::Linearizable);
+        self.counts
     }
 
     /// Ends the faults, and checks that every request is answered and that the voters agree.
@@ -128,7 +158,7 @@ impl Run {
             if self.fault(4) {
                 self.network.push((from, message));
             } else if (self.sides >> from) & 1 == (self.sides >> to) & 1 && !self.fault(20) {
-                self.machines[to].node.receive(&message.bytes).unwrap();
+                self.deliver(from, to, &message.bytes);
                 if self.fault(10) {
                     self.network.push((from, message));
                 }
@@ -140,6 +170,36 @@ impl Run {
                 self.change_members(place);
             }
             self.write(place);
+        }
+    }
+
+    /// Delivers a message, and checks that it wins no vote for a log that is less up to date (§5.4.1).
+    fn deliver(&mut self, from: usize, to: usize, bytes: &[u8]) {
+        let vote_of = |node: &Node| (node.replica().term(), node.replica().voted_for());
+        let before = vote_of(&self.machines[to].node);
+        self.machines[to].node.receive(bytes).unwrap();
+        let message = describe(bytes).unwrap();
+        let Body::RequestVote { last_log, .. } = message.body else {
+            return;
+        };
+        let voter = &self.machines[to].node;
+        let sender = self.machines[from].node.replica();
+        // A late request may come from a node that has given up, and whose log has changed since.
+        let is_running =
+            sender.term() == message.term && matches!(sender.role(), Role::Candidate(_));
+        let theirs = if is_running {
+            sender.log().last()
+        } else {
+            last_log
+        };
+        let own = voter.replica().log().last();
+        if (theirs.term, theirs.index) < (own.term, own.index) {
+            let vote = vote_of(voter);
+            assert!(
+                vote == before || vote.1 != Some(message.from),
+                "{message:?}"
+            );
+            self.count("outdated candidate");
         }
     }
 
@@ -249,9 +309,10 @@ impl Run {
     fn release(&mut self, place: usize) {
         let output = self.machines[place].node.confirm_write().unwrap();
         for message in output.messages {
-            if let Body::InstallSnapshot { offset: 0, .. } = describe(&message.bytes).unwrap().body
-            {
-                self.count("snapshot sent");
+            match describe(&message.bytes).unwrap().body {
+                Body::InstallSnapshot { offset: 0, .. } => self.count("snapshot sent"),
+                Body::FetchLog { .. } => self.count("fetch"),
+                _ => {}
             }
             self.network.push((place, message));
         }

@@ -76,6 +76,73 @@ test("a new node joins, and the old leader redirects to it", () => {
   assert.deepEqual([from, to, term, kind], [1, 2, 1, "append_entries"]);
 });
 
+/**
+ * Returns three nodes, of which `behind` has missed a put that `leader` and `ahead` hold.
+ * @param {Partial<import("#store").NodeOptions>} options
+ */
+function afterMissedPut(options) {
+  const voters = [0, 1, 2];
+  const nodes = voters.map((id) => new Node({ cluster: "test", id, voters, seed: 1, ...options }));
+  /** Ticks some nodes, and returns the messages that `linked` exchange. @param {Node[]} ticking */
+  function run(ticking, linked = ticking) {
+    const delivered = [];
+    for (let tick = 0; tick < 100; tick += 1) {
+      for (const node of ticking) node.tick();
+      for (const node of nodes) {
+        for (const { to, bytes } of node.takeWrite() ? node.confirmWrite().messages : []) {
+          if (!linked.includes(node) || !linked.includes(nodes[to])) continue;
+          delivered.push(describe(bytes));
+          nodes[to].receive(bytes);
+        }
+      }
+    }
+    return delivered;
+  }
+  run(nodes);
+  const leader = nodes[nodes[0].leader ?? -1];
+  const [ahead, behind] = nodes.filter((node) => node !== leader);
+  leader.request({ type: "put", key: "x", value: "1", client: 1, sequence: 1 });
+  run([leader, ahead]);
+  return { leader, ahead, behind, run };
+}
+
+test("each of the three extensions is on by default, and has its own option", () => {
+  for (const off of ["nothing", "pre_vote", "check_quorum", "candidates_catch_up"]) {
+    const { leader, ahead, behind, run } = afterMissedPut(off === "nothing" ? {} : { [off]: false });
+    run([leader, ahead, behind], []);
+    assert.equal(behind.status().role, off === "pre_vote" ? "candidate" : "pre_candidate");
+    assert.equal(leader.status().role === "leader", off === "check_quorum");
+    run([behind], [behind, ahead]);
+    run([behind], [behind, ahead]);
+    assert.equal(behind.status().role === "leader", off !== "candidates_catch_up", off);
+  }
+});
+
+test("a disk opens with any of the three extensions", () => {
+  const { nodes: [node], records } = cluster([1]);
+  for (let bits = 0; bits < 8; bits += 1) {
+    const options = { pre_vote: (bits & 1) > 0, check_quorum: (bits & 2) > 0, candidates_catch_up: (bits & 4) > 0 };
+    assert.deepEqual(new Node({ ...OPTIONS, ...options }, records).view().log, node.view().log);
+  }
+});
+
+test("a description has the arguments of Figure 2, which explain each refusal", () => {
+  const { leader, ahead, behind, run } = afterMissedPut({ pre_vote: false, check_quorum: false, candidates_catch_up: false });
+  /** @type {(messages: import("#store").NodeMessageView[], kind: string) => object} */
+  const first = (messages, kind) => {
+    const { from, to, term, kind: _, entries, ...rest } = messages.find((each) => each.kind === kind) ?? assert.fail(kind);
+    return rest;
+  };
+  const lost = run([behind], [behind, ahead]);
+  assert.deepEqual(first(lost, "request_vote"), { last_log_index: 1, last_log_term: 1, pre_vote: false });
+  assert.deepEqual(first(lost, "vote"), { granted: false, pre_vote: false });
+  const won = run([ahead], [behind, ahead]);
+  assert.deepEqual(first(won, "append_entries"), { prev_log_index: 2, prev_log_term: 1, leader_commit: 2 });
+  assert.deepEqual(first(won, "append_rejected"), { success: false, prev_log_index: 2 });
+  assert.deepEqual(first(won, "append_accepted"), { success: true, match_index: 3 });
+  assert.deepEqual(first(run([leader], [leader, behind]), "append_stale"), { success: false });
+});
+
 test("bad arguments and bytes throw an error that names the cause, and change nothing", () => {
   const { nodes: [node], records, sent, run } = cluster([1]);
   node.changeMembers([1, 2]);
@@ -91,6 +158,7 @@ test("bad arguments and bytes throw an error that names the cause, and change no
     [() => new loose.Node(), "argument", /^options: must be an object/],
     [() => new loose.Node({ ...OPTIONS, id: "1" }), "argument", /^id: must be an integer/],
     [() => new loose.Node({ ...OPTIONS, snapshotEntries: 1 }), "argument", /^snapshotEntries: there is no such/],
+    [() => new loose.Node({ ...OPTIONS, pre_vote: "false" }), "argument", /^pre_vote: must be true or false/],
     [() => new Node({ ...OPTIONS, heartbeat_ticks: 99 }), "argument", /^election_timeout_ticks_min:/],
     [() => new loose.Node(OPTIONS, ["text"]), "argument", /^stored\[0\]: must be a Uint8Array/],
     [() => new Node(OPTIONS, records.map(damaged)), "record", /at byte 0 is damaged/],
@@ -151,7 +219,8 @@ test("the error for an unknown option lists all options", () => {
   /** @type {Required<import("#store").NodeOptions>} */
   const all = {
     ...{ cluster: "test", id: 1, voters: [1], seed: 1 },
-    ...{ heartbeat_ticks: 1, election_timeout_ticks_min: 5, election_timeout_ticks_max: 9, snapshot_entries: 9 },
+    ...{ heartbeat_ticks: 1, election_timeout_ticks_min: 5, election_timeout_ticks_max: 9 },
+    ...{ pre_vote: true, check_quorum: true, candidates_catch_up: true, snapshot_entries: 9 },
     ...{ requests_max: 9, key_bytes_max: 9, value_bytes_max: 9, store_bytes_max: 99, answer_bytes_max: 99 },
   };
   const guessed = { ...all, electionTimeout: 9 };

@@ -50,16 +50,13 @@ for (const laterKeys of ["", "abcd"]) {
   }) => {
     await openExample(page);
     const leader = await put(page, "x", "1");
-    // Both clicks are in one task, so that the leader cannot step down between them.
-    await page.locator("[name=value]").evaluate((input: HTMLInputElement, leader) => {
-      input.value = "2";
-      for (const id of [`link-${leader}`, "put"]) document.getElementById(id)?.click();
-    }, leader);
-    await page.getByText("committed x = 2").waitFor();
+    await page.locator(`#link-${leader}`).click();
+    expect(await put(page, "x", "2")).not.toBe(leader);
+    await expect(page.getByRole("status")).toContainText(`R${leader} could not finish the put`);
     const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
     const picture = page.getByRole("img");
     await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
-    await expect(picture).toHaveAccessibleName(/cut off: x = 1/);
+    await expect(picture).toHaveAccessibleName(new RegExp(`R${leader} leader, cut off: x = 1`));
     for (const key of laterKeys) await put(page, key, "1");
     await page.locator(`#link-${leader}`).click();
     await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));

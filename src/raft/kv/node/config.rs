@@ -32,9 +32,12 @@ pub struct NodeConfig {
     pub id: ReplicaId,
     /// The voters with which the cluster began. A node that joins later is not among them.
     pub voters: BTreeSet<ReplicaId>,
-    /// The settings of the protocol. By default, pre-vote and the quorum check are on, and every message fits
+    /// The settings of the protocol. By default, `pre_vote` and `check_quorum` are on, and every message fits
     /// into a UDP datagram (65,507 bytes).
     pub settings: Settings,
+    /// If true, the default, a candidate with an outdated log fetches the missing entries from the voters that
+    /// refused it. Turn off this field, `settings.pre_vote` and `settings.check_quorum` for the paper's elections.
+    pub candidates_catch_up: bool,
     /// The number of applied entries after which the node takes a snapshot. With `None`, the default, it takes one
     /// when the log has grown by the size of the last snapshot, and by at least 256 KiB.
     pub snapshot_entries: Option<u32>,
@@ -81,6 +84,7 @@ impl NodeConfig {
                 catch_up_bytes: 2 * u64::from(STORE_BYTES_MAX),
                 ..Settings::default()
             },
+            candidates_catch_up: true,
             snapshot_entries: None,
             requests_max: 1_024,
             key_bytes_max: 256,

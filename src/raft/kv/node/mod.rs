@@ -82,6 +82,7 @@ pub struct Node {
     bounds: StoreBounds,
     /// The fingerprint of the cluster, which every message and record carries.
     cluster: u64,
+    candidates_catch_up: bool,
     snapshot_entries: Option<u32>,
     /// The number of entries applied since the last snapshot.
     applied_entries: u64,
@@ -135,6 +136,7 @@ impl Node {
             machine,
             bounds,
             cluster: identity.fingerprint(),
+            candidates_catch_up: config.candidates_catch_up,
             snapshot_entries: config.snapshot_entries,
             applied_entries: 0,
             applied_bytes: 0,
@@ -163,7 +165,11 @@ impl Node {
     /// Returns an error if the message is damaged, belongs to another cluster or node, or cannot come from a
     /// correct node. The driver may go on as if the message had been lost.
     pub fn receive(&mut self, message: &[u8]) -> Result<(), NodeError> {
-        let message = self.open(message).map_err(NodeError::Message)?;
+        let mut message = self.open(message).map_err(NodeError::Message)?;
+        // A candidate fetches entries only from voters that have reported a newer log.
+        if let Body::Vote { behind, .. } = &mut message.body {
+            *behind &= self.candidates_catch_up;
+        }
         // A snapshot's contents can be validated only after the replica has installed it. So before its last
         // chunk, save a copy of the replica to roll back to.
         let before = ends_snapshot(&message.body).then(|| self.replica.clone());

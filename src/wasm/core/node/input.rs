@@ -11,8 +11,8 @@ use super::output::{number, throw};
 
 /// `tests/embeds/store/api.test.mjs` compares these names with those of `NodeOptions`.
 const OPTION_NAMES: &str = "cluster, id, voters, seed, heartbeat_ticks, election_timeout_ticks_min, \
-    election_timeout_ticks_max, snapshot_entries, requests_max, key_bytes_max, value_bytes_max, \
-    store_bytes_max, answer_bytes_max";
+    election_timeout_ticks_max, pre_vote, check_quorum, candidates_catch_up, snapshot_entries, \
+    requests_max, key_bytes_max, value_bytes_max, store_bytes_max, answer_bytes_max";
 
 #[wasm_bindgen]
 extern "C" {
@@ -59,6 +59,9 @@ pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
             "heartbeat_ticks" => settings.heartbeat_ticks = count()?,
             "election_timeout_ticks_min" => settings.election_timeout_ticks_min = count()?,
             "election_timeout_ticks_max" => settings.election_timeout_ticks_max = count()?,
+            "pre_vote" => settings.pre_vote = boolean(&value, &name)?,
+            "check_quorum" => settings.check_quorum = boolean(&value, &name)?,
+            "candidates_catch_up" => config.candidates_catch_up = boolean(&value, &name)?,
             "snapshot_entries" => config.snapshot_entries = Some(count()?),
             "requests_max" => config.requests_max = count()?,
             "key_bytes_max" => config.key_bytes_max = count()?,
@@ -120,6 +123,11 @@ pub(super) fn voters(voters: &JsValue) -> Result<Vec<ReplicaId>, JsValue> {
     let ids = voters.unchecked_ref::<Array>().iter();
     ids.map(|id| integer(&id, "voters", ID_MAX).map(ReplicaId))
         .collect()
+}
+
+fn boolean(value: &JsValue, name: &str) -> Result<bool, JsValue> {
+    let boolean = value.as_bool();
+    boolean.ok_or_else(|| invalid(name, "must be true or false"))
 }
 
 fn text(value: &JsValue, name: &str) -> Result<String, JsValue> {

@@ -132,7 +132,9 @@ pub(super) fn message(message: &Message) -> Result<JsValue, JsValue> {
         "entries": message.body.entries().iter().map(entry).collect::<Value>(),
     });
     match message.body {
-        Body::RequestVote { purpose, .. } => {
+        Body::RequestVote { last_log, purpose } => {
+            view["last_log_index"] = last_log.index.0.into();
+            view["last_log_term"] = last_log.term.0.into();
             view["pre_vote"] = (purpose == VotePurpose::PreVote).into();
         }
         Body::Vote {
@@ -141,6 +143,24 @@ pub(super) fn message(message: &Message) -> Result<JsValue, JsValue> {
             view["granted"] = granted.into();
             view["pre_vote"] = pre_vote.into();
         }
+        Body::AppendEntries {
+            prev_log,
+            leader_commit,
+            ..
+        } => {
+            view["prev_log_index"] = prev_log.index.0.into();
+            view["prev_log_term"] = prev_log.term.0.into();
+            view["leader_commit"] = leader_commit.0.into();
+        }
+        Body::AppendAccepted { match_index, .. } => {
+            view["success"] = true.into();
+            view["match_index"] = match_index.0.into();
+        }
+        Body::AppendRejected { prev_log_index, .. } => {
+            view["success"] = false.into();
+            view["prev_log_index"] = prev_log_index.0.into();
+        }
+        Body::AppendStale => view["success"] = false.into(),
         _ => {}
     }
     JSON::parse(&view.to_string())

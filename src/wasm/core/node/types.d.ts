@@ -17,6 +17,15 @@ export interface NodeOptions {
     election_timeout_ticks_min?: number;
     /** The longest election timeout, in ticks. The default is 30. */
     election_timeout_ticks_max?: number;
+    /** If true, the default, a node asks whether it could win before it starts an election. */
+    pre_vote?: boolean;
+    /**
+     * If true, the default, a leader steps down when no majority answers it. Without this option,
+     * `pre_vote` can block elections in a partial partition.
+     */
+    check_quorum?: boolean;
+    /** If true, the default, a candidate with an outdated log fetches the missing entries. */
+    candidates_catch_up?: boolean;
     /**
      * The number of entries that are applied between snapshots. By default, the size of the log
      * decides.
@@ -198,6 +207,23 @@ export interface NodeMessageView {
     kind: string;
     /** The entries that the message carries. An `append_entries` without entries is a heartbeat. */
     entries: NodeEntry[];
+    /** In a `request_vote`, the index of the candidate's last entry. */
+    last_log_index?: number;
+    /** In a `request_vote`, the term of the candidate's last entry. */
+    last_log_term?: number;
+    /** The index just before the entries of an `append_entries`. An `append_rejected` repeats it. */
+    prev_log_index?: number;
+    /** In an `append_entries`, the term of the entry at `prev_log_index`. */
+    prev_log_term?: number;
+    /** In an `append_entries`, the leader's commit index, but at most the message's last index. */
+    leader_commit?: number;
+    /**
+     * True in an `append_accepted`. False in an `append_rejected`, for logs that do not match, and in
+     * an `append_stale`, for a leader whose term is over.
+     */
+    success?: boolean;
+    /** In an `append_accepted`, the index up to which the follower's log matches the leader's. */
+    match_index?: number;
     /** True if a `vote` is granted. */
     granted?: boolean;
     /** True if a `request_vote` or a `vote` belongs to a pre-vote. */
