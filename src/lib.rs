@@ -15,7 +15,6 @@
 //! - [`text`]: describes data in English sentences.
 //! - [`rng`]: the only source of randomness.
 //! - [`flaw`]: rules that can be broken on purpose.
-//! - `wasm`: the interface to JavaScript. No other module depends on JavaScript. It is built for wasm only.
 //!
 //! # How data flows
 //!
@@ -67,10 +66,6 @@ pub mod story;
 #[doc(hidden)]
 pub mod svg;
 pub mod text;
-// rust-analyzer turns on the features of all packages at once.
-#[cfg(target_family = "wasm")]
-#[cfg(any(rust_analyzer, not(feature = "light-modules")))]
-pub mod wasm;
 
 /// # How soon each flaw is found, and its shortest demonstration
 ///

@@ -5,8 +5,8 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::values::{give, json_text};
-use crate::course::{Choice, shipped};
 use crate::document::{Document, Kind};
+use raftarium::course::{Choice, shipped};
 
 /// A test file that ships.
 #[derive(Serialize, Tsify)]

@@ -8,9 +8,9 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::values::give_text;
-use crate::link::LinkError;
 use crate::sim::scenario::ScenarioError;
 use crate::sim::{Refused, ReplayError, TimelineError};
+use raftarium::link::LinkError;
 
 /// The kind of a failed call's error. A call that fails throws an `Error` with this code, and changes
 /// nothing.
@@ -45,12 +45,14 @@ pub struct SimulationError {
     pub path: Option<String>,
 }
 
-pub(super) fn argument(path: &str, reason: &str) -> JsValue {
+/// Creates the error for an argument of the wrong kind, or out of range.
+pub fn argument(path: &str, reason: &str) -> JsValue {
     let message = format!("{path}: {reason}");
     throw(SimulationErrorCode::Argument, Some(path.into()), message)
 }
 
-pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
+/// Converts the error for a malformed scenario or lesson.
+pub fn scenario_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Scenario, "scenario", error)
 }
 
@@ -76,7 +78,7 @@ pub(super) fn action_error(error: ScenarioError) -> JsValue {
 }
 
 /// Converts the error for an argument that was parsed, but is invalid or asks for something impossible.
-pub(super) fn argument_error(error: ScenarioError) -> JsValue {
+pub fn argument_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Argument, "argument", error)
 }
 

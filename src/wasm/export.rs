@@ -8,9 +8,9 @@ use wasm_bindgen::prelude::*;
 use super::error::{argument, refused};
 use super::simulation::Simulation;
 use super::values::{branch_id, events_at_once, give, whole};
-use crate::export::{ExportFormat, Stretch};
 use crate::sim::TraceProgress;
 use crate::sim::causality::Happening;
+use raftarium::export::{ExportFormat, Stretch};
 
 /// The maximum number of happenings in an export. More would take too much of a page's memory.
 const HAPPENINGS_MAX: u32 = 100_000;

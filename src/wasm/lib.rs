@@ -1,6 +1,6 @@
 //! The boundary to JavaScript: exposes a [`Timeline`](crate::sim::Timeline). Results are plain data,
-//! arguments are validated, and one module converts all errors. No other module of this crate uses
-//! `wasm_bindgen`.
+//! arguments are validated, and one module converts all errors. A wasm module that links this crate
+//! gets all its exports.
 //!
 //! JavaScript owns the loop: it asks [`Simulation::next_due`] for the next event, and runs it with
 //! [`Simulation::tick`], [`Simulation::deliver`] or [`Simulation::proceed`]. These four calls do not
@@ -15,6 +15,7 @@
 //!
 //! A call that fails throws an `Error` with the fields of [`SimulationError`], and changes nothing.
 
+#![cfg(target_family = "wasm")]
 #![allow(
     clippy::float_cmp,
     reason = "in code that wasm_bindgen generates for enums"
@@ -26,12 +27,8 @@
 
 mod compare;
 mod course;
-#[cfg(not(feature = "light-modules"))]
-mod course_table;
-mod error;
+pub mod error;
 mod export;
-#[cfg(not(feature = "light-modules"))]
-mod grading;
 mod kind;
 mod lesson;
 mod link;
@@ -43,18 +40,11 @@ mod simulation;
 mod texts;
 mod timeline;
 mod trace;
-mod values;
+pub mod values;
 mod why;
 
 pub use course::{CourseFile, course_files, default_choice, is_test_file};
-#[cfg(not(feature = "light-modules"))]
-pub use course_table::CourseTable;
 pub use error::{SimulationError, SimulationErrorCode};
-#[cfg(not(feature = "light-modules"))]
-pub use grading::grade_codes;
-#[cfg(not(feature = "light-modules"))]
-#[doc(hidden)]
-pub use grading::{ClassGrading, ClassResults};
 pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
 pub use link::{is_link, link_of, open_link};
@@ -71,6 +61,7 @@ pub use texts::{RuleTexts, harm_of, rule_texts};
 pub use trace::{CutsSince, HappeningField, HappeningKind, TraceBeginning};
 
 use error::throw;
+use raftarium::{document, flaw, kv, raft, sim};
 use wasm_bindgen::prelude::*;
 
 /// Panics become readable messages on the console.

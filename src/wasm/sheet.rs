@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use super::error::scenario_error;
 use super::lesson::{link_error, read};
 use super::values::give;
-use crate::lesson::{self, Replayer};
+use raftarium::lesson::{self, Replayer};
 
 /// The result of one graded task.
 #[derive(Serialize, Tsify)]

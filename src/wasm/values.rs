@@ -15,7 +15,7 @@ use crate::sim::scenario::from_json;
 use crate::sim::view::Endpoint;
 
 /// Converts plain data to a JavaScript value.
-pub(super) fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
+pub fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
     Ts::from_rust(value).map_err(|error| {
         // Log the original error for a developer, and give the user a general message.
         web_sys::console::error_1(&error.to_string().into());
@@ -32,7 +32,7 @@ pub(super) fn give_text(text: Option<&Text>) -> Result<JsValue, JsValue> {
 
 /// Returns a JavaScript value as JSON text. A string is taken to be JSON text already. Fails if the text has
 /// more than `bytes_max` UTF-16 code units.
-pub(super) fn json_text(value: &JsValue, what: &str, bytes_max: usize) -> Result<String, JsValue> {
+pub fn json_text(value: &JsValue, what: &str, bytes_max: usize) -> Result<String, JsValue> {
     let text = match value.dyn_ref::<JsString>() {
         Some(text) => text.clone(),
         None => match JSON::stringify(value) {
@@ -55,7 +55,7 @@ pub(super) fn json_text(value: &JsValue, what: &str, bytes_max: usize) -> Result
 
 /// Parses a JavaScript value with the same JSON parser and checks as for a file. The path of an error begins
 /// with `name`.
-pub(super) fn take<T: DeserializeOwned>(
+pub fn take<T: DeserializeOwned>(
     value: &JsValue,
     name: &str,
     bytes_max: usize,
@@ -79,7 +79,7 @@ pub(super) fn js_number(integer: u64) -> f64 {
 }
 
 /// Checks that a number is an integer from 0 to 2^53 − 1, and converts it.
-pub(super) fn whole(number: f64, name: &str) -> Result<u64, JsValue> {
+pub fn whole(number: f64, name: &str) -> Result<u64, JsValue> {
     // JavaScript passes a forgotten argument as `NaN`.
     if number.is_nan() {
         return Err(argument(name, "this is missing, or is not a number"));
@@ -123,7 +123,7 @@ pub(super) fn events_at_once(number: f64, name: &str) -> Result<u64, JsValue> {
 }
 
 /// Checks that a number is an integer from 0 to 65,535, and converts it.
-pub(super) fn small(number: f64, name: &str) -> Result<u16, JsValue> {
+pub fn small(number: f64, name: &str) -> Result<u16, JsValue> {
     u16::try_from(whole(number, name)?).map_err(|_| {
         argument(
             name,

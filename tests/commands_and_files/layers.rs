@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 #[test]
 fn the_folders_of_the_root_crate_import_downwards() {
-    let order = "text svg link adversary course export figure story notes lab lesson grading document adapters entrance wasm";
+    let order = "text svg link adversary course export figure story notes lab lesson grading document adapters entrance";
     assert_eq!(faults_in("src", "crate::", order), [""; 0]);
 }
 

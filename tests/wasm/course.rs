@@ -1,7 +1,17 @@
 //! Tests the course's table through the JavaScript bindings.
 
+// The module's package is only a `cdylib`, which no test can depend on.
+#[path = "../../src/wasm/core/course_table.rs"]
+#[allow(
+    unreachable_pub,
+    unfulfilled_lint_expectations,
+    reason = "the module is public in its own package"
+)]
+mod bindings;
+
+use bindings::CourseTable;
 use js_sys::{Array, Function, Reflect};
-use raftarium::wasm::{CourseTable, Simulation, course_files, default_choice, is_test_file};
+use raftarium_wasm_bindings::{Simulation, course_files, default_choice, is_test_file};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 

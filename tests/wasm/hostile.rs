@@ -3,7 +3,7 @@
 
 use js_sys::{Array, Error, Function, Object, Promise, Reflect, TypeError, WebAssembly};
 use raftarium::sim::Recording;
-use raftarium::wasm::Simulation;
+use raftarium_wasm_bindings::Simulation;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;

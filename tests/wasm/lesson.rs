@@ -1,7 +1,7 @@
 //! Tests lessons and goals through the JavaScript bindings.
 
 use js_sys::JSON;
-use raftarium::wasm::{Simulation, is_called, read_lesson};
+use raftarium_wasm_bindings::{Simulation, is_called, read_lesson};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 

@@ -2,7 +2,7 @@
 
 use js_sys::{JSON, Reflect};
 use raftarium::link;
-use raftarium::wasm::{Simulation, is_link, link_of, open_link};
+use raftarium_wasm_bindings::{Simulation, is_link, link_of, open_link};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 

@@ -8,7 +8,7 @@
 //! ```
 
 use js_sys::{ArrayBuffer, WebAssembly};
-use raftarium::wasm::Simulation;
+use raftarium_wasm_bindings::Simulation;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test};
 

@@ -1,7 +1,7 @@
 //! Tests seeking and branches through the JavaScript bindings.
 
 use js_sys::{Array, JSON};
-use raftarium::wasm::Simulation;
+use raftarium_wasm_bindings::Simulation;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 

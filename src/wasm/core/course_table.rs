@@ -1,14 +1,18 @@
 //! Runs the course's test files for the page, in steps, and builds the same table that the command line
 //! prints.
 
+#![expect(
+    clippy::missing_errors_doc,
+    reason = "every error is a `SimulationError`"
+)]
+
+use raftarium::course::{Choice, Progress, Row, Table, TestFile, formats};
+use raftarium::sim::Recording;
+use raftarium::sim::scenario::Scenario;
+use raftarium_wasm_bindings::error::{argument, argument_error};
+use raftarium_wasm_bindings::values::{give, json_text, small, take, whole};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
-
-use super::error::{argument, argument_error};
-use super::values::{give, json_text, small, take, whole};
-use crate::course::{Choice, Progress, Row, Table, TestFile, formats};
-use crate::sim::Recording;
-use crate::sim::scenario::Scenario;
 
 /// The maximum length of a file's name, and of the reason why a file can't be read, in bytes of UTF-8.
 const NAME_BYTES_MAX: usize = 1_024;

@@ -1,12 +1,16 @@
 //! The grading of a class, for the page and for the Node command.
 
+#![expect(
+    clippy::missing_errors_doc,
+    reason = "every error is a `SimulationError`"
+)]
+
+use raftarium::grading::{self, Grading, GradingReport, Sheet};
+use raftarium::lesson::Lesson;
+use raftarium_wasm_bindings::error::{argument_error, scenario_error};
+use raftarium_wasm_bindings::values::{give, take};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
-
-use crate::grading::{self, Grading, GradingReport, Sheet};
-use crate::lesson::Lesson;
-use crate::wasm::error::{argument_error, scenario_error};
-use crate::wasm::values::{give, take};
 
 /// The maximum size of the options' JSON, in bytes.
 const OPTIONS_BYTES_MAX: usize = 4 * grading::ANSWERS_BYTES_MAX;

@@ -97,26 +97,11 @@ pub(super) fn lint_wasm() -> Commands {
     setup::component("clippy", "clippy")?;
     setup::wasm_target()?;
     // These targets include all that `wasm-pack test` builds at the root.
-    let mut cargo = cargo_with("clippy --locked --no-deps --target");
-    cargo.arg(setup::WASM).args(build::shipped_options()?);
-    cargo.args([
-        "--lib",
-        "--bins",
-        "--tests",
-        "--examples",
-        "--",
-        "-D",
-        "warnings",
-    ]);
-    // This module needs the root package without its bindings. Naming the judge keeps the features of all other crates.
-    let mut notes = cargo_with("clippy --locked --no-deps --target");
-    notes.arg(setup::WASM).args(build::shipped_options()?);
-    notes.args([
-        "--package=raftarium-wasm-notes",
-        "--package=raftarium-wasm-judge",
-    ]);
-    notes.args(["--", "-D", "warnings"]);
-    Ok(vec![cargo, notes])
+    let mut cargo = cargo_with("clippy --workspace --lib --bins --tests --examples --locked");
+    cargo.args(["--no-deps", "--target", setup::WASM]);
+    cargo.args(build::shipped_options()?);
+    cargo.args(["--", "-D", "warnings"]);
+    Ok(vec![cargo])
 }
 
 pub(super) fn doc() -> Command {
@@ -322,7 +307,8 @@ fn wasm_pack(browser: &[&str]) -> Result<Command, Failure> {
     command
         .args(["test", "--headless", "--mode", "no-install"])
         .args(browser)
-        .args(["--", "--locked"]);
+        // The shipped modules are compiled with this feature, so the tests reuse their libraries.
+        .args(["--", "--locked", "--features", "raftarium/adapters"]);
     build::SHIPPED.configure(&mut command)?;
     Ok(command)
 }

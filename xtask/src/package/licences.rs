@@ -148,7 +148,8 @@ fn crates(system: &str) -> Result<BTreeMap<String, Part>, Failure> {
     let mut next: Vec<String> = packages
         .iter()
         .filter(|(_, package)| {
-            package["name"] == "raftarium" || package["name"] == "raftarium-wasm-judge"
+            let name = package["name"].as_str().unwrap_or_default();
+            name == "raftarium" || name.starts_with("raftarium-wasm-")
         })
         .map(|(id, _)| id.clone())
         .collect();
