@@ -51,8 +51,7 @@ pub fn argument(path: &str, reason: &str) -> JsValue {
     throw(SimulationErrorCode::Argument, Some(path.into()), message)
 }
 
-/// Converts the error for a malformed scenario or lesson.
-pub fn scenario_error(error: ScenarioError) -> JsValue {
+pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Scenario, "scenario", error)
 }
 

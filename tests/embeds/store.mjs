@@ -28,7 +28,6 @@ export function checkStore(site, run) {
   run(site, execPath, "--conditions=core", "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");
   run(site, execPath, "--allow-natives-syntax", "--no-concurrent-recompilation", "deoptimise.test.mjs");
-  cpSync(inCheckout("www/src/features/grading/ready/two-links.json"), join(site, "exercise.json"));
   run(site, execPath, "proxy.test.mjs");
   const [timeouts] = /^const timeouts.*/m.exec(blockWith("library.md", "const timeouts")) ?? [];
   writeFileSync(join(site, "timeouts.mjs"), `export ${timeouts}`);

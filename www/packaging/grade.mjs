@@ -1,4 +1,4 @@
-// `raftarium grade` for Node. This script reads the files, and the WebAssembly core grades them as
+// `raftarium grade` for Node. This script reads the files, and the grader's wasm module grades them as
 // the native program does.
 
 import {
@@ -13,7 +13,7 @@ import {
 import { join } from "node:path";
 import process, { argv, exit, stderr, stdout } from "node:process";
 import { parseArgs } from "node:util";
-import { ClassGrading, isExercise, isLink, ready } from "./core.js";
+import { ClassGrading, initSync, isAddress } from "./grader.js";
 import { outputTo } from "./output-file.mjs";
 
 const USAGE = `raftarium grade FILE-OR-FOLDER... --exercise FILE [--number COLUMN] [--points N --into COLUMN] [--csv | --json]`;
@@ -69,7 +69,7 @@ function about(/** @type {string} */ file, /** @type {() => any} */ call) {
   }
 }
 
-/** Reads a file, but stops soon after exceeding the size that the core accepts. */
+/** Reads a file, but stops soon after exceeding the size that the grader accepts. */
 function read(/** @type {string} */ file) {
   const descriptor = file === "-" ? 0 : openSync(file, "r");
   inputs.push(file);
@@ -144,7 +144,7 @@ function options() {
   }
 }
 
-async function grade(
+function grade(
   /** @type {string[]} */ files,
   /** @type {ReturnType<typeof options>["values"]} */ values,
 ) {
@@ -153,10 +153,10 @@ async function grade(
   if (csv && json) fail("--csv and --json can't be used together");
   if (choices.into !== undefined && choices.points === undefined) fail("--into needs --points");
   if (choices.canvas && choices.into === undefined) fail("--canvas needs --into");
-  await ready(readFileSync(new URL("raftarium_bg.wasm", import.meta.url)));
-  const isAddress = (isExercise(exercise) || isLink(exercise)) && !existsSync(exercise);
-  const name = isAddress && exercise.length > 60 ? `${exercise.slice(0, 60)}…` : exercise;
-  const grading = about(name, () => new ClassGrading(isAddress ? exercise : jsonText(exercise)));
+  initSync({ module: readFileSync(new URL("grader_bg.wasm", import.meta.url)) });
+  const isLink = isAddress(exercise) && !existsSync(exercise);
+  const name = isLink && exercise.length > 60 ? `${exercise.slice(0, 60)}…` : exercise;
+  const grading = about(name, () => new ClassGrading(isLink ? exercise : jsonText(exercise)));
   const { answers } = choices;
   if (answers !== undefined) choices.answers = about(answers, () => jsonText(answers));
   for (const file of files) add(grading, file);
@@ -200,7 +200,7 @@ const [command, ...files] = positionals;
 if (values.help || command === "help") {
   stdout.write(HELP);
 } else if (command === "grade") {
-  await grade(files, values);
+  grade(files, values);
 } else {
   fail(`usage: ${USAGE}`);
 }

@@ -9,7 +9,10 @@ export async function putNodeTools(/** @type {string} */ folder) {
   await script("src/app/notes/markdown-it.ts", "markdown-it.js", "es", [wasmGiven()], folder);
   await script("src/app/notes/node/adapters.ts", "adapters.js", "es", [wasmGiven()], folder);
   await script("src/app/notes/node/replace-file.ts", "replace-file.js", "es", [], folder);
-  copyFileSync(new URL("../pkg/notes_bg.wasm", import.meta.url), join(folder, "notes_bg.wasm"));
+  await script("pkg/grader.js", "grader.js", "es", [wasmGiven()], folder);
+  for (const name of ["grader_bg.wasm", "notes_bg.wasm"]) {
+    copyFileSync(new URL(`../pkg/${name}`, import.meta.url), join(folder, name));
+  }
   for (const name of ["command-line.mjs", "grade.mjs", "output-file.mjs"]) {
     copyFileSync(new URL(name, import.meta.url), join(folder, name));
   }

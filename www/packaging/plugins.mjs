@@ -7,8 +7,8 @@ import { gzipSync } from "node:zlib";
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 /** The virtual module that holds the bytes of the full module. */
 const PACKED = "virtual:raftarium-core";
-/** The virtual module that holds the judge and the interpreter. Only the full page imports it. */
-const JUDGE = "virtual:raftarium-judge";
+/** The virtual module that holds the grader, the judge and the interpreter. Only the full page imports it. */
+const SITE_MODULES = "virtual:raftarium-site-modules";
 const INTERPRETER = "@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm";
 
 /**
@@ -23,17 +23,18 @@ export function wasmInside() {
     name: "raftarium-wasm-inside",
     enforce: "pre",
     resolveId(id) {
-      if (id === PACKED || id === JUDGE) return `\0${id}`;
+      if (id === PACKED || id === SITE_MODULES) return `\0${id}`;
       if (id.endsWith("/wasm-source.js")) return here("./wasm-inside.ts");
-      if (id.endsWith("/module-source.js")) return here("./judge-inside.ts");
+      if (id.endsWith("/module-source.js")) return here("./modules-inside.ts");
       return undefined;
     },
     load(id) {
-      if (id === `\0${JUDGE}`) {
-        const [judge, interpreter] = ["pkg/judge_bg.wasm", `node_modules/${INTERPRETER}`].map(
-          (file) => gzipSync(readFileSync(here(`../${file}`)), { level: 9 }).toString("base64"),
+      if (id === `\0${SITE_MODULES}`) {
+        const files = ["pkg/grader_bg.wasm", "pkg/judge_bg.wasm", `node_modules/${INTERPRETER}`];
+        const [grader, judge, interpreter] = files.map((file) =>
+          gzipSync(readFileSync(here(`../${file}`)), { level: 9 }).toString("base64"),
         );
-        return `export default ${JSON.stringify({ judge, interpreter })};`;
+        return `export default ${JSON.stringify({ grader, judge, interpreter })};`;
       }
       if (id !== `\0${PACKED}`) return undefined;
       const packed = readFileSync(here("../pkg/raftarium_bg.wasm.xz"), "base64");

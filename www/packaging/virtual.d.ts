@@ -4,9 +4,9 @@ declare module "virtual:raftarium-core" {
   export default packed;
 }
 
-/** The judge's module and the interpreter, as gzip, in base64. */
-declare module "virtual:raftarium-judge" {
-  const packed: { judge: string; interpreter: string };
+/** The grader, the judge and the interpreter, as gzip, in base64. */
+declare module "virtual:raftarium-site-modules" {
+  const packed: { grader: string; judge: string; interpreter: string };
   export default packed;
 }
 

@@ -38,7 +38,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     run(&mut vite)
 }
 
-/// Builds both modules, and again whenever one of their sources changes. Vite sees a new module, and reloads the page.
+/// Builds the modules, and again whenever one of their sources changes. Vite sees a new module, and reloads the page.
 fn keep_modules_current() {
     loop {
         let seen = Sources::now();

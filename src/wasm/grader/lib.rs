@@ -1,31 +1,36 @@
-//! The grading of a class, for the page and for the Node command.
+//! The grader's wasm module, for the teachers' page and the npm package's command. It is apart from the full module,
+//! so that a page's readers don't download it.
+//!
+//! A call that fails throws an `Error` with the name `GradingError`. Its `code` is `exercise` or `argument`, and its
+//! `path` names the field or the option that is at fault.
 
-#![expect(
-    clippy::missing_errors_doc,
-    reason = "every error is a `SimulationError`"
-)]
+#![cfg(target_family = "wasm")]
+#![expect(clippy::missing_errors_doc, reason = "every error is a `GradingError`")]
 
+use js_sys::{Error, JSON, Reflect};
 use raftarium::grading::{self, Grading, GradingReport, Sheet};
-use raftarium::lesson::Lesson;
-use raftarium_wasm_bindings::error::{argument_error, scenario_error};
-use raftarium_wasm_bindings::values::{give, take};
+use raftarium::lesson::{self, Lesson};
+use raftarium::link;
+use raftarium::sim::scenario::{ScenarioError, from_json_of_size};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 /// The maximum size of the options' JSON, in bytes.
 const OPTIONS_BYTES_MAX: usize = 4 * grading::ANSWERS_BYTES_MAX;
 
-/// Grades the codes that students have handed in. `codes` is a list or a table, and `exercise` is an
-/// exercise's JSON text or link. Returns what `raftarium grade` prints: lines of text, or CSV if `csv` is
-/// true.
-#[wasm_bindgen(js_name = gradeCodes)]
-pub fn grade_codes(codes: &str, exercise: &str, csv: bool) -> Result<String, JsValue> {
-    let exercise = Lesson::read(exercise).map_err(scenario_error)?;
-    let sheet = Sheet::new(&exercise, codes).map_err(argument_error)?;
-    Ok(if csv { sheet.csv() } else { sheet.text() })
+/// Makes panics appear as readable messages on the console.
+#[wasm_bindgen(start)]
+pub fn start() {
+    console_error_panic_hook::set_once();
 }
 
-/// Grades a class: add the files, prepare, and finish. This class serves the page and the command, and may change.
+/// True if the text looks like a link to an exercise or to a run, valid or not.
+#[wasm_bindgen(js_name = isAddress)]
+pub fn is_address(text: &str) -> bool {
+    lesson::is_exercise(text) || link::is_link(text)
+}
+
+/// Grades a class: add the files, prepare, and finish.
 #[wasm_bindgen]
 pub struct ClassGrading(Grading);
 
@@ -39,7 +44,7 @@ impl ClassGrading {
     #[wasm_bindgen(constructor)]
     pub fn new(exercise: &str) -> Result<Self, JsValue> {
         let grading = Lesson::read(exercise).and_then(|exercise| Grading::new(&exercise));
-        grading.map(Self).map_err(scenario_error)
+        grading.map(Self).map_err(exercise_error)
     }
 
     /// Returns the maximum size in bytes of a file with this name.
@@ -65,7 +70,9 @@ impl ClassGrading {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "GradingOptions")] options: &JsValue,
     ) -> Result<usize, JsValue> {
-        let options = take(options, "options", OPTIONS_BYTES_MAX)?;
+        let json = String::from(JSON::stringify(options)?);
+        let options = from_json_of_size(&json, OPTIONS_BYTES_MAX)
+            .map_err(|error| argument_error(error.within("options")))?;
         self.0.prepare(options).map_err(argument_error)
     }
 
@@ -105,8 +112,8 @@ impl ClassGrading {
 #[wasm_bindgen]
 impl ClassResults {
     /// Returns the results as data.
-    pub fn report(&self) -> Result<Ts<GradingReport>, JsValue> {
-        give(self.0.report())
+    pub fn report(&self) -> Result<Ts<GradingReport>, JsError> {
+        Ok(Ts::from_rust(self.0.report())?)
     }
 
     /// Returns a line for each student.
@@ -143,4 +150,28 @@ impl ClassResults {
     pub fn review(&self) -> String {
         self.0.review()
     }
+}
+
+fn exercise_error(error: ScenarioError) -> JsValue {
+    grading_error("exercise", error)
+}
+
+fn argument_error(error: ScenarioError) -> JsValue {
+    grading_error("argument", error)
+}
+
+/// Converts an error. If it names no field, the code becomes its path.
+fn grading_error(code: &str, mut error: ScenarioError) -> JsValue {
+    if error.path.is_empty() {
+        error = error.within(code);
+    }
+    let thrown = Error::new(&error.to_string());
+    for (field, value) in [
+        ("name", "GradingError"),
+        ("code", code),
+        ("path", &error.path),
+    ] {
+        Reflect::set(&thrown, &field.into(), &value.into()).unwrap_throw();
+    }
+    thrown.into()
 }

@@ -1,7 +1,6 @@
 // Tests that an object's memory is freed exactly once, however a framework has wrapped the object.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { reactive, readonly } from "vue";
 
@@ -16,13 +15,6 @@ const store = await import("raftarium/node");
 await Promise.all([core.ready(), store.ready()]);
 
 const OPTIONS = { cluster: "test", id: 1, voters: [1], seed: 1 };
-const EXERCISE = readFileSync("exercise.json", "utf8");
-
-function grade(grading) {
-  grading.add("codes.csv", Buffer.from("Name,Code\nAnn,run.1.x\n"), false);
-  grading.prepare({});
-  return grading.finish();
-}
 
 /** For each class, a function that makes an object, and one that uses it. */
 const CLASSES = {
@@ -30,8 +22,6 @@ const CLASSES = {
   "Node of the core": [() => new core.Node(OPTIONS), (node) => assert.equal(node.leader, null)],
   Simulation: [() => new core.Simulation("{}", 7), (simulation) => assert.equal(simulation.seed, 7)],
   CourseTable: [() => new core.CourseTable([core.defaultChoice()]), (table) => assert.ok(table.rows())],
-  ClassGrading: [() => new core.ClassGrading(EXERCISE), grade],
-  ClassResults: [() => grade(new core.ClassGrading(EXERCISE)), (results) => assert.match(results.csv(), /Ann/)],
 };
 const WRAPPERS = {
   proxy: (object) => new Proxy(object, {}),

@@ -3,5 +3,4 @@ import init, { __wbg_reset_state } from "../../pkg/raftarium.js";
 import { Instance } from "../../src/base/wasm/instance.js";
 import { TOOLS_MODULE } from "./modules.js";
 
-export { ClassGrading } from "../../pkg/raftarium.js";
 export const TOOLS = new Instance(TOOLS_MODULE, init, __wbg_reset_state);

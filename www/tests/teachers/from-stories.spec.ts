@@ -1,11 +1,7 @@
 /** Exercises that continue a story or a table of logs. */
-import {
-  exerciseLink,
-  gradeCodes,
-  liveFigure,
-  type Recording,
-  takeOverStory,
-} from "../../pkg/raftarium.js";
+import { readFileSync } from "node:fs";
+import { ClassGrading, initSync } from "../../pkg/grader.js";
+import { exerciseLink, liveFigure, type Recording, takeOverStory } from "../../pkg/raftarium.js";
 import { PAPER_FIGURES } from "../../src/features/authoring/logs/examples.js";
 import { withGuide } from "../../src/features/guide/controller.js";
 import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/draft.js";
@@ -48,7 +44,11 @@ function expectGraded(learner: Learner, recording: Recording): void {
   expect(ruleNotes(withGuide(learner.controller), learner.state) ?? []).toEqual([]);
   const { exercise } = learner.play({ crash: { replica: running[0]?.id ?? 0 } });
   expect(exercise?.warning).toBeUndefined();
-  expect(gradeCodes(`A ${exercise?.code}`, file, false)).toContain("1 of 1 solved it");
+  initSync({ module: readFileSync(new URL("../../pkg/grader_bg.wasm", import.meta.url)) });
+  const grading = new ClassGrading(file);
+  grading.add("codes.txt", Buffer.from(`A ${exercise?.code}`), false);
+  grading.prepare({});
+  expect(grading.finish().text()).toContain("1 of 1 solved it");
 }
 
 for (const [name, text, step] of [

@@ -21,29 +21,8 @@ export class CourseTable extends core.CourseTable {
   }
 }
 
-/** Grades a class, for the package's own command. */
-export class ClassGrading extends core.ClassGrading {
-  constructor(exercise: string) {
-    requireReady("ClassGrading", simulationError);
-    super(exercise);
-    bindCalls(this);
-  }
-
-  override prepare(options: core.GradingOptions): number {
-    return super.prepare(plain(options) as core.GradingOptions);
-  }
-
-  override finish(): core.ClassResults {
-    const results = super.finish();
-    bindCalls(results);
-    return results;
-  }
-}
-
 guard("Simulation", core.Simulation.prototype, simulationError, plain);
 guard("CourseTable", core.CourseTable.prototype, simulationError);
-guard("ClassGrading", core.ClassGrading.prototype, simulationError);
-guard("ClassResults", core.ClassResults.prototype, simulationError);
 
 function simulationError(message: string): Error {
   return Object.assign(new Error(message), { name: "SimulationError", code: "argument" });

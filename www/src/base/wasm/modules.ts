@@ -12,5 +12,5 @@ export const PLAYER_MODULE = new Lazy(() => fetchCore().then(compile));
 export const STORIES_MODULE = PLAYER_MODULE;
 /** Reads and answers tables of logs. */
 export const TABLES_MODULE = PLAYER_MODULE;
-/** Also has the instruments, the grader and the course's table. Each worker makes its own instance. */
+/** Also has the instruments and the course's table. Each worker makes its own instance. */
 export const TOOLS_MODULE = PLAYER_MODULE;

@@ -1,3 +1,2 @@
-/** The instance for the grader and the course's table, outside workers. See also `packaging/split/tools.ts`. */
-export { ClassGrading } from "../../../pkg/raftarium.js";
+/** The instance for the course's table, outside workers. See also `packaging/split/tools.ts`. */
 export { CORE as TOOLS } from "./load.js";

@@ -1,11 +1,12 @@
 /** Sorts the files that a teacher drops into the exercise and the students' submissions. */
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
+import { ClassGrading } from "../../../pkg/grader.js";
 import { readLesson } from "../../../pkg/raftarium.js";
 import { counted, say } from "../../base/text/say.js";
 import { enterCore, loadCore } from "../../base/wasm/load.js";
-import { ClassGrading, TOOLS } from "../../base/wasm/tools.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { fileText } from "../../model/core/file-text.js";
+import { GRADER } from "./grader.js";
 
 /** An exercise that can be graded. */
 export interface Exercise {
@@ -37,9 +38,9 @@ const LISTED_MAX = 4;
 
 /** Reads an exercise from its link or from the text of its file. Throws if it can't be graded. */
 export async function readExercise(given: string): Promise<Exercise> {
-  await Promise.all([loadCore(), TOOLS.load()]);
+  await Promise.all([loadCore(), GRADER.load()]);
   const text = given.trim();
-  TOOLS.enter(() => new ClassGrading(text).free());
+  GRADER.enter(() => new ClassGrading(text).free());
   const { title, steps, own_seed } = enterCore(() => readLesson(text));
   const graded = steps.filter(({ task }) => task && !task.guess && !task.decide);
   const tasks = counted(words.exercise_tasks, graded.length);

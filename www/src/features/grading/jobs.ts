@@ -4,8 +4,7 @@ import init, {
   type GradedStudent,
   type GradingOptions,
   type GradingReport,
-} from "../../../pkg/raftarium.js";
-import { errorText, isSimulationError } from "../../base/wasm/errors.js";
+} from "../../../pkg/grader.js";
 
 export interface HandedInFile {
   readonly name: string;
@@ -41,6 +40,13 @@ export interface Refusal {
   readonly reason: string;
   /** The option that does not fit the files, if that is the reason. */
   readonly option?: string | undefined;
+}
+
+/** The error with which the grader refuses its input. */
+interface GradingError extends Error {
+  readonly code: "exercise" | "argument";
+  /** The field or the option that is at fault. */
+  readonly path: string;
 }
 
 /** The time between two reports of progress. */
@@ -97,13 +103,16 @@ async function grade(
     return all;
   } catch (error) {
     // Return invalid input as a result. Throwing would fail the worker and lose the cached replays.
-    if (!isSimulationError(error)) {
+    if (!isGradingError(error)) {
       throw error;
     }
-    const reason =
-      error.code === "argument" ? errorText(error).replace(/^\w+: /, "") : errorText(error);
+    const reason = error.code === "argument" ? error.message.replace(/^\w+: /, "") : error.message;
     return { reason: place + reason, option: error.path };
   }
+}
+
+function isGradingError(error: unknown): error is GradingError {
+  return error instanceof Error && error.name === "GradingError";
 }
 
 function linksOf({ grading, links }: Grader, { tasks, code, label }: GradedStudent) {

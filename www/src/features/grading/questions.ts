@@ -1,7 +1,7 @@
 /** Renders the submissions whose owners the teacher decides. An answered question stays, so that it can be corrected. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import type { GradingQuestion, GradingReport } from "../../../pkg/raftarium.js";
+import type { GradingQuestion, GradingReport } from "../../../pkg/grader.js";
 import { count, counted, say } from "../../base/text/say.js";
 import { repeat } from "../../cluster/ui/repeat.js";
 import { type Answer, type Answers, withOwners } from "./answers.js";

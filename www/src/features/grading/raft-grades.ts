@@ -6,7 +6,7 @@
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import type { GradingOptions, GradingReport } from "../../../pkg/raftarium.js";
+import type { GradingOptions, GradingReport } from "../../../pkg/grader.js";
 import { count, counted, say } from "../../base/text/say.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { download } from "../../cluster/ui/files/download.js";

@@ -4,11 +4,10 @@
 
 import { html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import type { GradingOptions } from "../../../pkg/raftarium.js";
+import type { GradingOptions } from "../../../pkg/grader.js";
 import { isAbort, JobWorker } from "../../base/jobs/job-worker.js";
 import { count, say } from "../../base/text/say.js";
 import { errorText } from "../../base/wasm/errors.js";
-import { TOOLS_MODULE } from "../../base/wasm/modules.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { FILES_MAX } from "../../cluster/ui/files/dropped.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
@@ -16,6 +15,7 @@ import { picker } from "../../cluster/ui/files/pickers.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { fragmentOf } from "../guide/exercise/exercise.js";
 import { type Answers, findAnswers, hasAnswers, merged, NO_ANSWERS } from "./answers.js";
+import { GRADER_MODULE } from "./grader.js";
 import { inputs } from "./grading.css.js";
 import {
   type Addition,
@@ -69,7 +69,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
   readonly #worker = new JobWorker<typeof JOBS>({
     file: WorkerFile,
     blob: () => import("./worker.js?worker&inline"),
-    modules: () => TOOLS_MODULE.load(),
+    modules: () => GRADER_MODULE.load(),
   });
 
   static override styles = [shared, room, inputs];

@@ -1,7 +1,7 @@
 /** Renders the students' results: the overview, and a row for each student. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import type { GradedStudent, GradeStatus, HandedIn } from "../../../pkg/raftarium.js";
+import type { GradedStudent, GradeStatus, HandedIn } from "../../../pkg/grader.js";
 import { count, counted, say } from "../../base/text/say.js";
 import { styled } from "../../cluster/ui/styled.js";
 import { type Answer, withOwners, withPoints } from "./answers.js";

@@ -5,9 +5,9 @@ import type { WorkerScript } from "../../../base/jobs/start.js";
 import { say } from "../../../base/text/say.js";
 import { compile } from "../../../base/wasm/compile.js";
 import { errorText } from "../../../base/wasm/errors.js";
+import { fetchModule, type ModuleName } from "../../../base/wasm/module-source.js";
 import type { Trace, TraceRequest } from "../trace/protocol.js";
 import { withCrash } from "./advice.js";
-import { fetchModule, type ModuleName } from "./module-source.js";
 import type { Plan, Replay } from "./plan.js";
 import type {
   Evidence,
