@@ -10,6 +10,7 @@ import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 
@@ -24,8 +25,13 @@ const { against } = parseArgs({ options: { against: { type: "string" } } }).valu
 /** Loads `raftarium/core` from a built site. @param {string} site */
 async function load(site) {
   /** @type {typeof import("../www/src/app/embed/core.js")} */
-  const { initSync, Node } = await import(pathToFileURL(join(site, "core.js")).href);
-  const { memory } = initSync({ module: readFileSync(join(site, "raftarium_bg.wasm")) });
+  const { Node, ready } = await import(pathToFileURL(join(site, "core.js")).href);
+  // The package does not export its memory.
+  const instantiate = mock.method(WebAssembly, "instantiate").mock;
+  await ready(readFileSync(join(site, "raftarium_bg.wasm")));
+  const { instance } = await instantiate.calls[0]?.result;
+  instantiate.restore();
+  const memory = /** @type {WebAssembly.Memory} */ (instance.exports.memory);
   return { Node, memory };
 }
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CourseTable, defaultChoice, describe, Node, ready, Simulation } from "raftarium/core";
+import { describe, Node, ready, Simulation } from "raftarium/core";
 
 const OPTIONS = { cluster: "test", id: 1, voters: [1], seed: 1 };
 const PUT = { type: "put", key: "x", value: "1", client: 1, sequence: 1 };
@@ -23,19 +23,19 @@ test("a call before ready says so", async () => {
   throwsOften(() => new Node(OPTIONS), "NodeError", /await ready\(\) first/);
   throwsOften(() => describe(new Uint8Array()), "NodeError", /await ready\(\) first/);
   throwsOften(() => new Simulation("{}"), "SimulationError", /await ready\(\) first/);
-  throwsOften(() => new CourseTable([]), "SimulationError", /await ready\(\) first/);
   await ready();
   assertWorks(new Node(OPTIONS));
 });
 
 test("a freed object refuses calls, and may be freed again", () => {
   const other = new Node(OPTIONS);
-  const [node, simulation, table] = [new Node(OPTIONS), new Simulation("{}", 1), new CourseTable([defaultChoice()])];
-  for (const object of [node, simulation, table, node, simulation, table]) object.free();
+  const node = new Node(OPTIONS);
+  const simulation = new Simulation("{}", 1);
+  for (const object of [node, simulation, node, simulation]) object.free();
   for (const call of [() => node.tick(), () => node.leader, () => node.request(PUT), () => node.status()]) {
     throwsOften(call, "NodeError", /the Node was freed/);
   }
-  for (const call of [() => simulation.view(), () => simulation.nowUs, () => table.rows()]) {
+  for (const call of [() => simulation.view(), () => simulation.nowUs]) {
     throwsOften(call, "SimulationError", /was freed/);
   }
   throwsOften(() => other.tick.call(globalThis), "NodeError", /needs bind/);

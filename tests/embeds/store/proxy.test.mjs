@@ -21,7 +21,6 @@ const CLASSES = {
   Node: [() => new store.Node(OPTIONS), (node) => assert.equal(node.status().id, 1)],
   "Node of the core": [() => new core.Node(OPTIONS), (node) => assert.equal(node.leader, null)],
   Simulation: [() => new core.Simulation("{}", 7), (simulation) => assert.equal(simulation.seed, 7)],
-  CourseTable: [() => new core.CourseTable([core.defaultChoice()]), (table) => assert.ok(table.rows())],
 };
 const WRAPPERS = {
   proxy: (object) => new Proxy(object, {}),

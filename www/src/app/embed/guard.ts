@@ -64,7 +64,7 @@ export function guard(
   }
 }
 
-/** Throws unless `ready` or `initSync` has loaded the WebAssembly. */
+/** Throws unless `ready` has loaded the WebAssembly. */
 export function requireReady(name: string, fail: Fail): void {
   try {
     // The generated code has no flag for this, so try a function that does nothing a second time.

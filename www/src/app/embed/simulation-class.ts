@@ -1,4 +1,4 @@
-/** The classes that only `raftarium/core` has. */
+/** The `Simulation` of `raftarium/core`. */
 import * as core from "../../../pkg/raftarium.js";
 import { plain } from "../../base/wasm/load.js";
 import { bindCalls, guard, requireReady } from "./guard.js";
@@ -12,17 +12,7 @@ export class Simulation extends core.Simulation {
   }
 }
 
-/** A table of results for the test files of the networks course. */
-export class CourseTable extends core.CourseTable {
-  constructor(...given: ConstructorParameters<typeof core.CourseTable>) {
-    requireReady("CourseTable", simulationError);
-    super(...given);
-    bindCalls(this);
-  }
-}
-
 guard("Simulation", core.Simulation.prototype, simulationError, plain);
-guard("CourseTable", core.CourseTable.prototype, simulationError);
 
 function simulationError(message: string): Error {
   return Object.assign(new Error(message), { name: "SimulationError", code: "argument" });
