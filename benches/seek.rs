@@ -229,7 +229,7 @@ fn seeks(timeline: &mut Timeline, count: usize, mut to: impl FnMut() -> SeekTo) 
         whole_ms.push(began.elapsed().as_secs_f64() * 1e3);
         ms.push(there.expect("it is there").as_secs_f64() * 1e3);
         assert!(timeline.replayed() - before >= events[events.len() - 1]);
-        // Tidy the timeline, as the page does between frames.
+        // Free the discarded copies now, so that the next seek does not pay for them.
         while timeline.tidy() {}
     }
     let places = [count / 2, count * 99 / 100, count - 1];

@@ -170,12 +170,6 @@ impl Simulation {
         give(&tracing.advance(&self.timeline, events))
     }
 
-    /// Discards the trace, and frees its memory.
-    #[wasm_bindgen(js_name = traceEnd)]
-    pub fn trace_end(&mut self) {
-        self.tracing = None;
-    }
-
     /// Returns the state of the world at the start of the traced stretch, and the changes of its links since.
     #[wasm_bindgen(js_name = traceBeginning)]
     pub fn trace_beginning(&self) -> Result<Ts<TraceBeginning>, JsValue> {
@@ -215,15 +209,6 @@ impl Simulation {
             self.add_to_event(event, object.js_value(), &["what", "noted"])?;
         }
         Ok(object)
-    }
-
-    /// Returns the direct causes of a happening, the most important first. Merely preceding it at the same
-    /// place does not count.
-    #[wasm_bindgen(js_name = causesOf)]
-    pub fn causes_of(&self, id: f64) -> Result<Uint32Array, JsValue> {
-        let graph = self.graph()?;
-        let id = happening_id(graph, id)?;
-        Ok(ids(graph.causes(id)))
     }
 
     /// Returns the ids of a happening's chain of causes: the happening itself, its main cause, that one's
