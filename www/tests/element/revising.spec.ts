@@ -343,6 +343,28 @@ test("the code of a lesson with a task gives no answer away", async ({ page }) =
   await expect(dialog.getByLabel(words.own_content)).toHaveCount(0);
 });
 
+test("the code of an exercise leaves out its solutions, and the dialog says so", async ({
+  page,
+}) => {
+  const { dialog, code, paste } = await openDialog(page);
+  const actions = [{ at_us: 600_000, do: { isolate: { replica: "leader" } } }];
+  const explanation = { if: { leaders: 1 }, say: "Only one leads." };
+  const bare = {
+    goal: { leaders: 2 },
+    until_us: 5_000_000,
+    hints: ["Cut."],
+    not_yet: [explanation],
+  };
+  const task = { ...bare, solution: actions, not_yet: [{ ...explanation, example: actions }] };
+  await paste(JSON.stringify({ ...LESSON, steps: [{ say: "Try.", at_us: 600_000, task }] }));
+  await expect(code).toHaveValue(/Try\./);
+  const tag = await code.inputValue();
+  expect(JSON.parse(/scenario='([^']*)'/.exec(tag)?.[1] ?? "").steps[0].task).toEqual(bare);
+  await expect(dialog.getByText(words.without_solutions)).toBeVisible();
+  await paste(tag);
+  await expect(dialog.getByText(words.without_solutions)).toHaveCount(0);
+});
+
 test("the dialog warns of a paragraph that differs from the captions", async ({ page }) => {
   const { dialog, code, paste } = await openDialog(page);
   await paste(saved("0.9.1/captions-and-picture.html").replace("R2 crashes.", "R2 is gone."));

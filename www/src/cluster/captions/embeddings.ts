@@ -39,6 +39,23 @@ function hasTask({ steps }: WrittenLesson): boolean {
   return steps.some(({ task }) => task);
 }
 
+/** True if the embedding of this lesson leaves something out. */
+export function hasSolution({ steps }: WrittenLesson): boolean {
+  return steps.some(
+    ({ task }) => task?.solution?.length || task?.not_yet?.some(({ example }) => example?.length),
+  );
+}
+
+/** Leaves out what `Lesson::without_solutions` does for a link, and keeps the other fields as the author wrote them. */
+function withoutSolution(step: Step): Step {
+  if (!step.task) {
+    return step;
+  }
+  const { solution, not_yet, ...task } = step.task;
+  const explanations = not_yet?.map(({ example, ...explanation }) => explanation);
+  return { ...step, task: { ...task, ...(explanations && { not_yet: explanations }) } };
+}
+
 /** Replaces the layout of a step or a tag. The ring is the default, and needs no name. */
 function withLayout<T extends Step | Attributes>(fields: T, layout: Step["layout"]): T {
   const { layout: _, ...others } = fields;
@@ -129,7 +146,7 @@ export class Embeddings {
     const isRetitled = isNarrated && translated(played.title ?? "") !== title;
     const scenario = isRetitled ? { ...played, title, story: "" } : played;
     const fields = draft.isAsGiven && given && !isRetitled ? given : others;
-    const lesson = { ...fields, title, steps };
+    const lesson = { ...fields, title, steps: steps.map(withoutSolution) };
     const common = this.#common(!isNarrated);
     const parts = common.attributes.parts ?? FIGURE_PARTS;
     return {

@@ -11,7 +11,7 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { captionFields, captionStyles } from "./caption-fields.js";
 import { type Draft, STEPS_MAX } from "./draft.js";
-import { Embeddings } from "./embeddings.js";
+import { Embeddings, hasSolution } from "./embeddings.js";
 import { type Outcome, reopen, revise } from "./revise.js";
 import { KINDS, type Kind, type Project, Work } from "./work.js";
 
@@ -130,7 +130,9 @@ class RaftEmbedding extends Part {
     const fits =
       texts.length > 0 && texts.length <= STEPS_MAX && new Blob(texts).size <= TEXT_BYTES_MAX;
     const limits = say(words.limits, { steps: STEPS_MAX, bytes: TEXT_BYTES_MAX });
+    const given = draft.given?.lesson;
     return html`${captionFields(draft, () => this.requestUpdate())}
+      ${given && hasSolution(given) ? html`<p class="own muted">${words.without_solutions}</p>` : nothing}
       ${earlier.map((project) => this.#earlier(project))}
       ${fits ? this.#code(embedding) : html`<p role="alert">${limits}</p>`}`;
   }
