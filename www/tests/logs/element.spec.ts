@@ -39,7 +39,7 @@ test("the table reads the same, whatever a generator made of its text", async ({
 });
 
 test("the shared tag keeps names as text", async ({ sharedPage: page }) => {
-  const table = await notes(page, given('"<b>&amp;": 1(x<y)').tag());
+  const table = await notes(page, given('"<b>&amp;": 1(x<y)').tag(new Map([["answers", ""]])));
   await expect(table.getByRole("row", { name: "<b>&amp; 1, x<y, safe" })).toHaveCount(1);
 });
 

@@ -86,6 +86,27 @@ test("on a dark phone, the editor changes a table and opens it in the laboratory
   await expect(page).toHaveURL(/#run\./);
 });
 
+test("a quiz stays a quiz in its tag, in its link, and after an edit in the figure", async ({
+  page,
+}) => {
+  const top = "# quiz id=exam\n# From 2024\n";
+  await page.goto("./#story");
+  await field(page).fill(`${top}S1: 5 6 7\nS2: 5 8\nS3: 5 8`);
+  await page.getByLabel("Term of entry 3 of S2").fill("8");
+  await expect.soft(field(page)).toHaveValue(`${top}S1: 5 6 7\nS2: 5 8 8\nS3: 5 8\n`);
+  await press(page, "Tag");
+  await expect.soft(page.locator("#wrapped")).toHaveValue(/^<raft-logs quiz id="exam">/);
+  await press(page, "Link");
+  const { hash } = new URL(await page.locator("#wrapped").inputValue());
+
+  // Each of these shows the first question, and no other.
+  for (const address of ["./?again", "player.html"]) {
+    await page.goto(address + hash);
+    await expect.soft(page.locator("raft-logs .question")).toHaveCount(1);
+    await expect.soft(page.locator("raft-logs [aria-live] > *")).toHaveCount(0);
+  }
+});
+
 test("the editor keeps its picture during a line, and completes the line only when asked", async ({
   page,
 }) => {

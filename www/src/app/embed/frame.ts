@@ -167,20 +167,22 @@ function setLanguage(tag: string): void {
   }
 }
 
-/** Creates an element with the attributes that the query gives. */
+/** Creates an element with the attributes that the query gives, or else the first line of a table. */
 function create<Tag extends keyof typeof ATTRIBUTES>(tag: Tag, text = "") {
   const element = document.createElement(tag);
   element.textContent = text;
   if (tag === "raft-logs") {
     element.id = "logs";
   }
-  const language = attributesIn(text).get("lang");
+  const options = attributesIn(text);
+  const language = options.get("lang");
   if (language && !wanted.has("lang")) {
     setLanguage(language);
   }
   for (const name of ATTRIBUTES[tag]) {
-    const value = wanted.get(name);
-    if (value !== null && !(BOOLEANS.includes(name) && ["false", "0"].includes(value))) {
+    // A story reads its first line itself.
+    const value = wanted.get(name) ?? (tag === "raft-logs" ? options.get(name) : undefined);
+    if (value !== undefined && !(BOOLEANS.includes(name) && ["false", "0"].includes(value))) {
       element.setAttribute(name, value);
     }
   }

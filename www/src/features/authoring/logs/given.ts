@@ -95,10 +95,15 @@ export class Given {
     );
   }
 
-  /** Returns the HTML that shows this table. Markdown and MDX leave character references alone. */
-  tag(): string {
-    const text = this.text.replaceAll(/[&<>{}*`\\]/g, (sign) => `&#${sign.codePointAt(0)};`);
-    return `<raft-logs answers>\n<pre>\n${text}</pre>\n</raft-logs>`;
+  /** Returns the HTML that shows this table with these options. Markdown and MDX leave character references alone. */
+  tag(options: ReadonlyMap<string, string>): string {
+    const escaped = (text: string, signs: RegExp) =>
+      text.replaceAll(signs, (sign) => `&#${sign.codePointAt(0)};`);
+    const attributes = [...options].map(([name, value]) =>
+      value ? ` ${name}="${escaped(value, /["&<>{}]/g)}"` : ` ${name}`,
+    );
+    const text = escaped(this.text, /[&<>{}*`\\]/g);
+    return `<raft-logs${attributes.join("")}>\n<pre>\n${text}</pre>\n</raft-logs>`;
   }
 
   /** Searches at most once, and never for a table that is only drawn. */

@@ -35,6 +35,7 @@ import { fencedBlock, storyTag } from "./take-away.js";
 
 /** The figure waits for a pause in typing, because half a word is nearly always a mistake. */
 const PAUSE_MS = 300;
+const OPENING_COMMENTS = /^(?:\s*#.*\n)+/;
 
 type Form = "block" | "tag" | "link";
 /** Hands a picture to the author, and returns a sentence about the result. */
@@ -185,8 +186,13 @@ export class RaftEditor extends LitElement {
       };
       return html`<raft-story .text=${this.#shown(text)} @raft-step=${mark}></raft-story>`;
     }
+    // The comments at the top hold the table's options and its title.
+    const comments = OPENING_COMMENTS.exec(text)?.[0] ?? "";
+    const edit = (edited: Given) =>
+      this.onEdit(comments + edited.text, this.text.trim() !== (comments + table?.text).trim());
+    // A link opens this editor, so a quiz must ask first here too.
     return tag
-      ? html`<raft-logs answers editable .onEdit=${({ text }: Given) => this.onEdit(text, this.text.trim() !== table?.text.trim())}>${text}</raft-logs>`
+      ? html`<raft-logs answers editable ?quiz=${attributesIn(text).has("quiz")} .onEdit=${edit}>${text}</raft-logs>`
       : html`<p class="muted">${words.empty}</p>`;
   }
 
@@ -232,16 +238,12 @@ export class RaftEditor extends LitElement {
     }
     // A block or a tag has the translated captions. A link is the same in every language.
     const shown = this.#shown(text);
+    const withOptions = steps || attributesIn(text).size > 0 ? shown : `# answers\n${text}`;
     if (this.form === "block") {
-      return {
-        value: fencedBlock(
-          tag,
-          steps || attributesIn(text).size > 0 ? shown : `# answers\n${text}`,
-        ),
-      };
+      return { value: fencedBlock(tag, withOptions) };
     }
     if (this.form === "tag") {
-      return { value: steps ? storyTag(shown) : (table?.tag() ?? "") };
+      return { value: steps ? storyTag(shown) : (table?.tag(attributesIn(withOptions)) ?? "") };
     }
     try {
       return { value: `${this.base}#${STORY_CORE.enter(() => storyLink(text))}` };
