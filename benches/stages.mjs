@@ -2,6 +2,7 @@
 // verdict on 50 runs. The processor time is that of the page's process, with its workers.
 // The first stage also loads the judge and the interpreter.
 //
+//     cargo xtask build --with-solutions
 //     node benches/stages.mjs
 //     node benches/stages.mjs disk snapshots    # only these stages
 //     node benches/stages.mjs --tests           # only the named tests

@@ -1,7 +1,9 @@
 // A `Node` as a process for Maelstrom's workload lin-kv: one JSON message a line, on standard input and output.
 //
-//     raftarium judge --strict -- node node_modules/raftarium/examples/replica.mjs
-//     raftarium judge --strict --lock-step -- node node_modules/raftarium/examples/replica.mjs
+// Copy this file into a project that has installed Raftarium's npm archive, and run:
+//
+//     raftarium judge --strict -- node replica.mjs
+//     raftarium judge --strict --lock-step -- node replica.mjs
 //
 // In lock-step, the judge provides the time, the seed and the disk. In real time, the process keeps a file in the
 // folder that RAFTARIUM_FOLDER names. Without either it stores nothing, and must not be restarted.

@@ -5,7 +5,8 @@ import { LAUNCH_OPTIONS } from "./tests/fixture/launch.mjs";
 // `cargo xtask test page` builds the site, finds the browser and picks a free port.
 const port = Number(env.RAFTARIUM_PORT ?? 4733);
 const isQuickBuild = Boolean(env.RAFTARIUM_FIRST_TIER);
-const site = isQuickBuild ? "dist-dev" : "dist";
+// Both have the solutions. `tests/own/published.spec.ts` tests how the default site differs.
+const site = isQuickBuild ? "dist-dev" : "dist-solutions";
 
 // Served below a path, as the site may be: an address that is not relative fails here.
 const base = "/some/sub/path/";

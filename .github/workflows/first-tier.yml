@@ -1,6 +1,6 @@
 name: First tier
 # The README's command on three systems, and with the Node.js and the Rust that a newcomer installs today.
-# The public copy of the source keeps this workflow, so it must not need tests/mit.
+# The copy for GitHub keeps this workflow, so the first tier must not need a solution.
 on:
   push:
   pull_request:
@@ -43,7 +43,8 @@ jobs:
           while driver=$(type -P chromedriver); do rm "$driver" || sudo rm "$driver"; done
         shell: bash
       - run: cargo xtask test
-      # The first tier leaves out the command line, which differs most between systems.
+      # The first tier leaves out the command line, which differs most between systems. Its tests need the solutions.
       - run: cargo test --locked --no-fail-fast
+        if: hashFiles('examples/replica.py') != ''
         env:
           SEEDS: few

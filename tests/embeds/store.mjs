@@ -45,12 +45,12 @@ export function checkStore(site, run) {
   const printed = execFileSync(execPath, ["elect.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
   assert.match(printed, /^Node [012] is the leader/);
 
-  cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
+  cpSync(inCheckout("examples/replica.mjs"), join(site, "replica.mjs"));
   checkTypes(site, run);
 
   assert.ok(env.RAFTARIUM_PROGRAM, "`cargo xtask test embeds` sets RAFTARIUM_PROGRAM");
   const judge = "judge --strict --lock-step --seed 1 --wait 60 --out run.html --".split(" ");
-  run(site, env.RAFTARIUM_PROGRAM, ...judge, execPath, join(examples, "replica.mjs"));
+  run(site, env.RAFTARIUM_PROGRAM, ...judge, execPath, join(site, "replica.mjs"));
   assert.ok(readFileSync(join(site, "run.html"), "utf8").includes('"snapshot":true'), "the run has a snapshot");
 }
 

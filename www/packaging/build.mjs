@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
 import { pageBanner, withBanner } from "./banner.mjs";
-import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
+import { BUNDLER_CHECKS, CONSTANTS, HAS_SOLUTIONS } from "./constants.mjs";
 import { portableDeclarations } from "./declarations.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
@@ -85,7 +85,9 @@ await putCoreAndExample(npm);
 await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
 await putInlineStore(npm);
 await putNodeTools(npm);
-copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
+if (HAS_SOLUTIONS) {
+  copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
+}
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
 mkdirSync(join(npm, "types/pkg"), { recursive: true });
 writeFileSync(

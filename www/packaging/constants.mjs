@@ -1,6 +1,7 @@
 // The values that every build inserts into the page's code.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { env } from "node:process";
 
 const read = (/** @type {URL} */ file) => JSON.parse(readFileSync(file, "utf8"));
 
@@ -14,7 +15,13 @@ function clusterSizes(/** @type {string} */ path) {
   });
 }
 
+/** True if `cargo xtask` asks for the solutions, and the checkout has them, which the copy for GitHub does not. */
+export const HAS_SOLUTIONS =
+  env.RAFTARIUM_WITH_SOLUTIONS === "1" &&
+  existsSync(new URL("../src/features/own/replicas/correct.js", import.meta.url));
+
 export const CONSTANTS = {
+  __RAFTARIUM_SOLUTIONS__: JSON.stringify(HAS_SOLUTIONS),
   __RAFTARIUM_VERSION__: JSON.stringify(read(new URL("../package.json", import.meta.url)).version),
   __RAFTARIUM_CLUSTER_SIZES__: JSON.stringify(["shipped", "shipped/flaws"].flatMap(clusterSizes)),
 };

@@ -81,16 +81,15 @@ pub(crate) fn package() -> Outcome {
 /// Builds the files for embedding, and copies them into the site.
 pub(crate) fn into_site() -> Outcome {
     package()?;
-    let site = www().join("dist");
+    put_downloads(&www().join("dist"))
+}
+
+/// Copies the packaged files that a site offers into its folder.
+pub(crate) fn put_downloads(site: &Path) -> Outcome {
     for name in FILES.iter().chain(&["checksums.txt"]) {
         copy(&folder().join(name), &site.join(name))?;
     }
-    put_wasm_licences(&[&site, &site.join(PARTS)])?;
-    // The guide to the judge offers this replica to readers who have no checkout.
-    copy(
-        &root().join("examples/replica.py"),
-        &site.join("replica.py"),
-    )?;
+    put_wasm_licences(&[site, &site.join(PARTS)])?;
     for name in language_files()? {
         copy(&folder().join(&name), &site.join(&name))?;
     }
@@ -154,7 +153,7 @@ fn script(name: &str) -> std::process::Command {
     node
 }
 
-fn copy(from: &Path, to: &Path) -> Outcome {
+pub(crate) fn copy(from: &Path, to: &Path) -> Outcome {
     fs::copy(from, to).map_err(|error| Failure::file(to, &error))?;
     Ok(())
 }

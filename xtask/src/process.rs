@@ -8,6 +8,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::{env, fs, io};
 
 use crate::tools;
@@ -15,8 +16,11 @@ use crate::tools;
 /// The page's default language, from `--language`. If this is unset, the site follows the browser.
 pub(crate) static LANGUAGE: OnceLock<String> = OnceLock::new();
 
-/// The folder with a solution to MIT's lab, which the public copy of the source lacks. `.ci/run` requires it.
-pub(crate) const MIT_SOLUTION: &str = "tests/mit";
+/// True if `--with-solutions` was given.
+pub(crate) static WITH_SOLUTIONS: AtomicBool = AtomicBool::new(false);
+
+/// The variable that makes Vite and the packaging scripts include the solutions, if it is `1`.
+pub(crate) const SOLUTIONS_VARIABLE: &str = "RAFTARIUM_WITH_SOLUTIONS";
 
 /// An error message, with a hint on how to fix the error.
 #[derive(Debug)]
@@ -106,6 +110,12 @@ pub(crate) fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
         .stdin(Stdio::null());
     if let Some(language) = LANGUAGE.get() {
         command.env("RAFTARIUM_LANGUAGE", language);
+    }
+    // Only the option decides, so that a variable in the user's shell cannot publish the solutions.
+    if WITH_SOLUTIONS.load(Ordering::Relaxed) {
+        command.env(SOLUTIONS_VARIABLE, "1");
+    } else {
+        command.env_remove(SOLUTIONS_VARIABLE);
     }
     command
 }

@@ -7,7 +7,7 @@ use std::process::Stdio;
 use std::time::{Duration, UNIX_EPOCH};
 use std::{env, fs, thread};
 
-use crate::process::{Failure, Outcome, files_below, node_tool, root, run};
+use crate::process::{Failure, Outcome, SOLUTIONS_VARIABLE, files_below, node_tool, root, run};
 use crate::programs::{self, NODE, NPM};
 use crate::{build, setup};
 
@@ -28,7 +28,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     core.and(packages.join().expect("it returns its failure"))?;
     thread::spawn(keep_modules_current);
     let mut vite = node_tool("vite");
-    vite.stdin(Stdio::inherit());
+    vite.stdin(Stdio::inherit()).env(SOLUTIONS_VARIABLE, "1");
     if let Some(port) = port {
         vite.args(["--strictPort", "--port", &port.to_string()]);
     }

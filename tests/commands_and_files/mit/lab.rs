@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Returns a file of the solution. It is read at run time, because the public copy of the source lacks it.
+/// Returns a file of the solution.
 pub(crate) fn solution_file(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/mit")

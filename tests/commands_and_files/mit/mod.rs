@@ -25,18 +25,6 @@ fn refusal(judged: &Output) -> &str {
     stderr(judged)
 }
 
-/// The public copy of the source lacks `tests/mit`. The compiler lists the files that it has read beside this program.
-#[test]
-fn these_tests_compile_without_the_solution() {
-    let program = std::env::current_exe().expect("this program has a path");
-    let inputs = fs::read_to_string(program.with_extension("d")).expect("the compiler wrote it");
-    let inputs = inputs.replace('\\', "/");
-    assert!(inputs.contains("mit/lab.rs"), "{inputs}");
-    for file in ["mit/raft.go", "mit/api.go"] {
-        assert!(!inputs.contains(file), "{file}");
-    }
-}
-
 #[test]
 fn a_missing_compiler_part_or_solution_gets_one_clear_message() {
     let raft = "package raft\nimport \"../labrpc\"\nfunc Make(applyCh chan ApplyMsg) {}";

@@ -6,10 +6,12 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { argv, platform } from "node:process";
+
+const EXAMPLE = new URL("../../../examples/replica.py", import.meta.url);
 
 const packages = resolve(argv[2] ?? "");
 const isWindows = platform === "win32";
@@ -58,9 +60,15 @@ for (const [ending, install] of Object.entries(INSTALL)) {
   try {
     const command = install(join(packages, names[0]), folder);
     const judge = [...command, "judge", "--seed", "1", "--time", "1", "--wait", "60", "--json", "--", python];
-    cpSync(new URL("../../../examples/replica.py", import.meta.url), join(folder, "replica.py"));
-    const right = JSON.parse(run(folder, [...judge, "replica.py"]));
-    assert(right.clean && right.answered > 0, JSON.stringify(right));
+    run(folder, [...command, "new", "python", "starter"]);
+    const store = ["judge", "--stage", "store", "--seed", "1", "--wait", "60"];
+    run(folder, [...command, ...store, "--", python, join("starter", "replica.py")]);
+    // The copy for GitHub has no example replica.
+    if (existsSync(EXAMPLE)) {
+      cpSync(EXAMPLE, join(folder, "replica.py"));
+      const right = JSON.parse(run(folder, [...judge, "replica.py"]));
+      assert(right.clean && right.answered > 0, JSON.stringify(right));
+    }
     writeFileSync(join(folder, "ends.py"), "raise SystemExit(3)\n");
     assert.equal(JSON.parse(run(folder, [...judge, "ends.py"], 1)).failures[0].kind, "ended");
 

@@ -11,7 +11,7 @@ import { zipSync } from "fflate";
  * @returns {[string, Buffer][]}
  */
 export function filesIn(folder) {
-  return readdirSync(folder, { recursive: true })
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => statSync(join(folder, name)).isFile())
     .map((name) => name.replaceAll(sep, "/"))
     .sort()

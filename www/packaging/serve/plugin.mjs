@@ -8,7 +8,7 @@ import { MANUAL, manualPage } from "./manual.mjs";
 const BUILT_SITE = fileURLToPath(new URL("../../dist", import.meta.url));
 /** The files that only `cargo xtask build` makes; see `into_site` in `xtask/src/package.rs`. */
 const ONLY_BUILT =
-  /^\/(raftarium[-._].+|frame\.html|embed\.(html|js)|core\.js|replica\.py|checksums\.txt|THIRD-PARTY-LICENCES\.txt|LICENSE-\w+|docs\/print\.html)$/;
+  /^\/(raftarium[-._].+|frame\.html|embed\.(html|js)|core\.js|checksums\.txt|THIRD-PARTY-LICENCES\.txt|LICENSE-\w+|docs\/print\.html)$/;
 
 /** @type {Record<string, string>} */
 const TYPES = {

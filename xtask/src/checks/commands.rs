@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::filter::FILTER;
 use crate::process::{
-    Failure, MIT_SOLUTION, Outcome, cargo, command, files_below, node_tool, output_of, root,
+    Failure, Outcome, SOLUTIONS_VARIABLE, cargo, command, files_below, node_tool, output_of, root,
     target, www,
 };
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, Program, WEBKIT};
@@ -23,12 +23,6 @@ pub(super) const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_nod
 const REAL_TIME: &str = "real_time::";
 /// The modules that hold the tests that need a Go with which virtual time works.
 const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
-/// The modules that hold the tests that need the solution to MIT's lab.
-const WITH_MIT_SOLUTION: [&str; 3] = [
-    "mit::with_go::",
-    "mit::reports::",
-    "go_test::with_go::recording::",
-];
 
 /// The version of `pypandoc_binary` that has pandoc 3.9.
 pub(super) const WITH_PANDOC_3: &str = "1.17";
@@ -177,24 +171,7 @@ pub(super) fn virtual_time() -> Commands {
         cargo.arg(module).env(tools::RECENT_GO_VARIABLE, &go);
         cargo
     });
-    Ok(skipping_absent_solution(root(), tests.into()))
-}
-
-/// Makes commands for the tests that need Go skip those that need the solution to MIT's lab, if the checkout lacks it.
-pub(super) fn skipping_absent_solution(checkout: &Path, mut tests: Vec<Command>) -> Vec<Command> {
-    if !checkout.join(MIT_SOLUTION).exists() {
-        println!(
-            "The tests that need {MIT_SOLUTION} are skipped, because this copy lacks that folder."
-        );
-        for cargo in &mut tests {
-            cargo.args(
-                WITH_MIT_SOLUTION
-                    .iter()
-                    .flat_map(|module| ["--skip", module]),
-            );
-        }
-    }
-    tests
+    Ok(tests.into())
 }
 
 /// Returns the command for the tests in real time that need one language.
@@ -247,11 +224,24 @@ pub(super) fn bench() -> Command {
 }
 
 pub(super) fn packages() -> Commands {
+    let packages = package::program::of_the_tests()?;
     let mut install = command("node");
     install
         .arg("tests/commands_and_files/package/install.mjs")
-        .arg(package::program::of_the_tests()?);
-    Ok(vec![install])
+        .arg(&packages);
+    let mut search = page_script("tests/solutions.mjs");
+    search.arg(packages);
+    Ok(vec![install, search])
+}
+
+/// Completes the default site, and returns the command that searches it, the packaged files and the copy for GitHub.
+pub(super) fn published() -> Commands {
+    let site = www().join("dist");
+    package::put_downloads(&site)?;
+    let mut search = page_script("tests/solutions.mjs");
+    search.args([site, package::folder()]);
+    search.args(["--copy-for-github", "--control", "dist-solutions"]);
+    Ok(vec![search])
 }
 
 /// Returns the command for some modules of `tests/documents`. `wheel` is the version of the package that brings pandoc.
@@ -333,15 +323,20 @@ fn prepare_wasm_tests(tests: &mut Command, capability: &str, browser: &'static P
     Ok(())
 }
 
-/// Builds the wasm modules, and returns the command that builds the page into `www/dist`, without the manual.
+/// Builds the wasm modules, and returns the commands that build the page without the manual: the default one into
+/// `www/dist`, which users publish, and the one with solutions beside it, for the page tests.
 pub(super) fn site() -> Commands {
     build::wasm()?;
-    let mut vite = node_tool("vite");
-    vite.arg("build");
-    Ok(vec![vite])
+    let mut default = node_tool("vite");
+    default.arg("build");
+    let mut with_solutions = node_tool("vite");
+    with_solutions
+        .args(["build", "--outDir", "dist-solutions", "--logLevel", "warn"])
+        .env(SOLUTIONS_VARIABLE, "1");
+    Ok(vec![default, with_solutions])
 }
 
-/// Builds the page as `site` does, but with the modules of `serve`. It goes into a folder of its own, because users
+/// Builds the page with the modules and the solutions of `serve`. It goes into a folder of its own, because users
 /// publish `www/dist`.
 pub(super) fn site_dev() -> Commands {
     setup::node_packages()?;
@@ -350,6 +345,7 @@ pub(super) fn site_dev() -> Commands {
     let mut vite = node_tool("vite");
     vite.args(["build", "--mode", "one-core", "--outDir", "dist-dev"]);
     vite.args(["--logLevel", "warn"]);
+    vite.env(SOLUTIONS_VARIABLE, "1");
     Ok(vec![vite])
 }
 

@@ -14,7 +14,7 @@ use std::path::{Component, Path, PathBuf};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::package::{DOWNLOADS, with_version};
-use crate::process::{Failure, MIT_SOLUTION};
+use crate::process::Failure;
 
 /// The prefixes that identify inline code as the path of a file in the checkout.
 const ROOMS: &[&str] = &[
@@ -54,7 +54,6 @@ const SITE: &[&str] = &[
     "../raftarium-light.zip",
     "../raftarium-node.js",
     "../raftarium-node_bg.wasm",
-    "../replica.py",
 ];
 
 /// The headings, links and file references of a Markdown page.
@@ -219,9 +218,7 @@ fn is_download(link: &str) -> bool {
 }
 
 fn wrong_file(root: &Path, file: &str, name: Option<&str>) -> Option<String> {
-    let is_left_out =
-        Path::new(file).starts_with(MIT_SOLUTION) && !root.join(MIT_SOLUTION).exists();
-    if is_left_out || MADE.iter().any(|made| file.starts_with(made)) {
+    if MADE.iter().any(|made| file.starts_with(made)) {
         return None;
     }
     // Patterns such as `tests/golden/scripts/*` and `src/x/{a,b}.rs` name several files. Only their folder
@@ -303,14 +300,6 @@ mod tests {
         assert!(!wrong("www/dist/docs", None));
         assert!(wrong("xtask/src/main.rs", Some("no_such_function()")));
         assert!(wrong("xtask/src/no_such_file.rs", None));
-    }
-
-    #[test]
-    fn the_public_copy_may_lack_only_the_solution_of_mits_lab() {
-        let copy = crate::process::root().join("xtask");
-        assert_eq!(wrong_file(&copy, "tests/mit", None), None);
-        assert!(wrong_file(&copy, "tests/mitten", None).is_some());
-        assert!(wrong_file(&copy, "tests/golden", None).is_some());
     }
 
     #[test]

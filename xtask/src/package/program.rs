@@ -55,7 +55,7 @@ pub(crate) fn build_for_tests() -> Result<PathBuf, Failure> {
         "--bin",
         "raftarium",
         "--example",
-        "maelstrom_node",
+        "three_replicas",
     ]))?;
     Ok(target().join(format!("debug/raftarium{EXE_SUFFIX}")))
 }

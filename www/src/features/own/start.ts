@@ -1,9 +1,10 @@
 /** The start page, which offers the four ways to test your own Raft. */
-import { html } from "lit";
+import { html, nothing } from "lit";
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import { copyText } from "../../cluster/ui/clipboard.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { manual } from "../../cluster/ui/manual.js";
+import { HAS_SOLUTIONS } from "./replicas/has-solutions.js";
 
 const COMMAND = "raftarium judge -- ./my-replica";
 
@@ -27,10 +28,10 @@ export function start(take: (files: NamedFile[]) => void) {
     <div class="ways">
       <section>
         <h3>${words.write_title}</h3>
-        <p>${words.write_about}</p>
+        <p>${words.write_about} ${HAS_SOLUTIONS ? words.puzzles_about : nothing}</p>
         <div class="row">
           <a class="button big primary" href="#own.stage">${words.open_stages}</a>
-          <a class="button big" href="#own.write.puzzle-1">${words.find_a_fault}</a>
+          ${HAS_SOLUTIONS ? html`<a class="button big" href="#own.write.puzzle-1">${words.find_a_fault}</a>` : nothing}
         </div>
       </section>
       <section>

@@ -2,21 +2,21 @@
 import words from "../../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../../src/text/en/stages.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
-import correct from "./correct.js?raw";
 import skeleton from "./skeleton.js?raw";
-import { solutionOf, solvedBy } from "./solutions.js";
+import { CORRECT_REPLICA, solutionOf, solvedBy } from "./solutions.js";
 
 export interface Example {
   readonly name: string;
   readonly about?: string;
-  readonly code: string;
+  /** Undefined if this build leaves the code out. A draft that began as the example still has its hints. */
+  readonly code: string | undefined;
   readonly hints: readonly string[];
 }
 
 /** Makes a puzzle: the correct replica, with the code `place` replaced by `fault`. */
 function puzzle(name: string, place: string, fault: string, hints: string[]): Example {
   // Git may have converted the file to Windows line endings.
-  const code = correct.replaceAll("\r", "").replace(place, fault);
+  const code = CORRECT_REPLICA?.replaceAll("\r", "").replace(place, fault);
   return { name, about: words.puzzle_about, code, hints };
 }
 
@@ -41,7 +41,7 @@ export const EXAMPLES = {
     "log.splice(",
     [words.puzzle_3_look, words.puzzle_3_where, words.puzzle_3_solution],
   ),
-  right: { name: words.right, about: words.right_about, code: correct, hints: [] },
+  right: { name: words.right, about: words.right_about, code: CORRECT_REPLICA, hints: [] },
 } satisfies Record<string, Example>;
 
 /** Maps each puzzle to the example that is offered once the puzzle is solved. */

@@ -9,6 +9,7 @@ import { nextIcon, playIcon, zoomInIcon as plusIcon } from "../../../cluster/ui/
 import type { Campaign } from "../judge/campaign.js";
 import { BASIC_FAULTS } from "../judge/protocol.js";
 import { AFTER } from "../replicas/examples.js";
+import { HAS_SOLUTIONS } from "../replicas/has-solutions.js";
 import { isFromSolution } from "../replicas/solutions.js";
 import { SETTINGS } from "./code/link.js";
 import type { Opened } from "./code/opened.js";
@@ -122,7 +123,7 @@ function nextLink(workbench: Workbench, opened: Opened) {
     html`<a class="button primary big next" href=${href} aria-label=${label}>${text}${nextIcon}</a>`;
   const example = nextPuzzle(workbench, opened);
   if (example) {
-    return AFTER.has(example)
+    return HAS_SOLUTIONS && AFTER.has(example)
       ? link(`#own.write.${example}`, words.next_puzzle)
       : link("#own.stage", words.write_your_own);
   }

@@ -1,9 +1,10 @@
 /** The verdict for code that has passed all seven stages, with the things to do next. */
-import { html } from "lit";
+import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/stages.json" with { type: "json" };
 import { shown } from "../../../base/text/say.js";
 import { STAGES } from "../../../base/text/stage-names.js";
 import { withCode } from "../../report/code-spans.js";
+import { HAS_SOLUTIONS } from "../replicas/has-solutions.js";
 import { tickIcon } from "./icons.js";
 import type { Tick } from "./task/ladder.js";
 
@@ -15,7 +16,7 @@ export function ending(tick: Tick) {
     <h3>${words.ending_next}</h3>
     <ul>
       <li>${words.ending_play}</li>
-      <li>${shown(words.ending_find_bugs, { puzzles })}</li>
+      ${HAS_SOLUTIONS ? html`<li>${shown(words.ending_find_bugs, { puzzles })}</li>` : nothing}
       <li>${withCode(words.ending_processes)}</li>
     </ul>
   </div>`;

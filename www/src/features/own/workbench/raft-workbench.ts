@@ -153,11 +153,15 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     }
     this.#session = undefined;
     setWayBack(null);
-    const example = openedExample(fragment.replace("#own.write.", ""));
+    this.problem = undefined;
+    const id = fragment.replace("#own.write.", "");
+    const example = openedExample(id);
     if (fragment === this.#fragment || fragment === "#own.write") {
       this.#name(this.#fragment);
     } else if (example) {
       this.#open(example, fragment);
+    } else if (exampleOf(id)) {
+      this.problem = words.left_out;
     } else if (fragment.startsWith("#own.stage")) {
       this.#enter(fragment.slice("#own.stage.".length));
     } else {

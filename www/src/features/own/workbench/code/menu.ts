@@ -35,14 +35,16 @@ export function menu(given: CodeMenu) {
       given.openExample(value);
     }
   };
+  const examples = Object.entries(EXAMPLES).filter(([, { code }]) => code !== undefined);
   const isUnlisted =
-    opened.kind === "link" || (opened.kind === "example" && !(`${opened.example}` in EXAMPLES));
+    opened.kind === "link" ||
+    (opened.kind === "example" && !examples.some(([id]) => id === opened.example));
   const own = names.map((name) => option("draft", `:${name}`, name));
   return html`<select class="menu" aria-label=${words.replica} @change=${choose}>
       ${isUnlisted ? option(opened.kind, "", opened.name) : nothing}
       ${names.length > 0 ? html`<optgroup label=${words.yours}>${own}</optgroup>` : nothing}
       <optgroup label=${words.examples}>
-        ${Object.entries(EXAMPLES).map(([id, { name }]) => option("example", id, name))}
+        ${examples.map(([id, { name }]) => option("example", id, name))}
       </optgroup>
       ${all.length > names.length ? html`<option value=${ALL}>${words.all_yours}</option>` : nothing}
     </select>`;

@@ -14,13 +14,14 @@ import type { Draft } from "./drafts.js";
  */
 export type Opened = Draft & { readonly kind: "draft" | "example" | "link" };
 
-/** Returns an example. The skeleton and the solutions open in their stages. */
+/** Returns an example, if this build has its code. The skeleton and the solutions open in their stages. */
 export function openedExample(example: string): Opened | undefined {
   const found = exampleOf(example);
+  if (found?.code === undefined) {
+    return undefined;
+  }
   const stage = example === "skeleton" ? "store" : solvedBy(example);
-  return (
-    found && { name: found.name, code: found.code, kind: "example", example, faults: FAULTS, stage }
-  );
+  return { name: found.name, code: found.code, kind: "example", example, faults: FAULTS, stage };
 }
 
 /** Returns the skeleton in a stage. A solution opens only on request. */

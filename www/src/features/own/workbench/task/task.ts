@@ -15,6 +15,7 @@ import {
 } from "../../../../base/text/stage-names.js";
 import { manual } from "../../../../cluster/ui/manual.js";
 import { setWayBack } from "../../../../cluster/ui/way-back.js";
+import { solutionOf } from "../../replicas/solutions.js";
 import type { Opened } from "../code/opened.js";
 import { awayIcon } from "../icons.js";
 import { reference } from "./reference.js";
@@ -54,10 +55,16 @@ export function task({
 }: Task) {
   const text = TEXTS[`../../../../../../src/judge/text/en/stages/${stage}.md`];
   const previous = stage && neighbourOf(stage, -1);
+  const openOwn =
+    stage &&
+    solutionOf(stage) &&
+    html`<button @click=${() => openSolution(stage)}>${words.open_solution}</button>`;
   const openPrevious =
     previous &&
+    solutionOf(previous) &&
     html`<button @click=${() => openSolution(previous)}>${say(words.open_previous, { number: numberOf(previous) })}</button>`;
   const hasSkipped = previous && kind === "example" && example === "skeleton";
+  const offers = [openOwn, hasSkipped ? undefined : openPrevious];
   const toggle = (own: Section) =>
     html`<button class="link" aria-expanded=${own === section} @click=${() => unfold(own === section ? undefined : own)}>${words[own]}</button>`;
   return html`<section class="task" aria-labelledby="stage">
@@ -70,9 +77,8 @@ export function task({
       html`<div class="rules" ?hidden=${section !== "rules"}>${unsafeHTML(text?.task)} ${settings}</div>
         <div class="help" ?hidden=${section !== "hint"}>
           <div class="hints">${unsafeHTML(text?.hint)}</div>
-          <button @click=${() => openSolution(stage)}>${words.open_solution}</button>
-          ${hasSkipped ? nothing : openPrevious}
-          <p class="muted">${words.code_stays}</p>
+          ${offers}
+          ${offers.some(Boolean) ? html`<p class="muted">${words.code_stays}</p>` : nothing}
         </div>`
     }
     <div class="reference" ?hidden=${section !== "functions"}>${reference} ${manual("own", ownWords.more_in_manual)}</div>
