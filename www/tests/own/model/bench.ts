@@ -16,6 +16,8 @@ if ("registerHooks" in module && typeof module.registerHooks === "function") {
 }
 // Node.js 20 has no `navigator`.
 globalThis.navigator ??= { hardwareConcurrency: 1, userAgent: "" } as Navigator;
+// Vite would insert this constant.
+Object.assign(globalThis, { __RAFTARIUM_SOLUTIONS__: true });
 export const page = {
   ...(await import("../../../src/features/own/workbench/run/variables.js")),
   ...(await import("../../../src/features/own/judge/workers.js")),
