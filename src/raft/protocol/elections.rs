@@ -167,14 +167,15 @@ impl Replica {
         effects: &mut Effects,
     ) {
         let core = &mut self.core;
-        let voter = Voter {
-            term: core.durable.term,
-            voted_for: core.durable.voted_for,
-            last_log: core.durable.log.last(),
-            flaw: None,
+        let decide = |flaws| {
+            let voter = Voter {
+                term: core.durable.term,
+                voted_for: core.durable.voted_for,
+                last_log: core.durable.log.last(),
+                flaws,
+            };
+            rules::decide_vote(&voter, candidate, term, last_log, purpose)
         };
-        let decide =
-            |flaws| rules::decide_vote_by(flaws, &voter, candidate, term, last_log, purpose);
         let decision = decide(core.flaws);
         effects.decisions.push(Decision::Vote {
             candidate,
@@ -216,7 +217,7 @@ impl Replica {
         let vote = Body::Vote {
             granted,
             pre_vote,
-            behind: last_log < voter.last_log,
+            behind: last_log < core.durable.log.last(),
         };
         core.send(candidate, vote, effects);
     }

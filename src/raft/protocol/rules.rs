@@ -4,11 +4,12 @@
 //! The rules need no replica, so another implementation can be checked against them, rule by rule:
 //!
 //! ```
+//! use raftarium_raft::flaw::Flaws;
 //! use raftarium_raft::rules::{Voter, decide_vote};
 //! use raftarium_raft::{LogIndex, Position, ReplicaId, Term, VoteDecision, VotePurpose};
 //!
 //! let at = |term, index| Position { term: Term(term), index: LogIndex(index) };
-//! let voter = Voter { term: Term(4), voted_for: None, last_log: at(3, 9), flaw: None };
+//! let voter = Voter { term: Term(4), voted_for: None, last_log: at(3, 9), flaws: Flaws::NONE };
 //! // The longer log is the older one (§5.4.1).
 //! let decision = decide_vote(&voter, ReplicaId(2), Term(4), at(2, 70), VotePurpose::Election);
 //! assert_eq!(decision, VoteDecision::LogOutOfDate { ours: at(3, 9), theirs: at(2, 70) });
@@ -45,23 +46,8 @@ pub struct Voter {
     pub voted_for: Option<ReplicaId>,
     /// The end of the voter's log.
     pub last_log: Position,
-    /// A rule that is broken on purpose.
-    pub flaw: Option<Flaw>,
-}
-
-impl Voter {
-    /// Returns this voter as it behaves with the given flaws. The field `flaw` can hold only one flaw, so
-    /// `VotesTwice` is modelled by clearing `voted_for` instead.
-    #[must_use]
-    pub fn breaking(self, flaws: Flaws) -> Self {
-        Self {
-            voted_for: self.voted_for.filter(|_| !flaws.has(Flaw::VotesTwice)),
-            flaw: flaws
-                .has(Flaw::IgnoresOlderLog)
-                .then_some(Flaw::IgnoresOlderLog),
-            ..self
-        }
-    }
+    /// The voter's flaws and variants.
+    pub flaws: Flaws,
 }
 
 /// Decides whether to vote for a candidate. A replica has one vote per term, first come first served (§5.2),
@@ -84,7 +70,7 @@ pub fn decide_vote(
     // Any two majorities share a voter, so with one vote per replica a term has at most one leader. The same
     // candidate may get the vote again, because the first answer may have been lost.
     let other = voter.voted_for.filter(|&voted| voted != candidate);
-    let other = other.filter(|_| voter.flaw != Some(Flaw::VotesTwice)); // flaw
+    let other = other.filter(|_| !voter.flaws.has(Flaw::VotesTwice)); // flaw
     if let Some(candidate) = other
         && purpose != VotePurpose::PreVote
     {
@@ -93,43 +79,18 @@ pub fn decide_vote(
     // A committed entry is on a majority, so every winner needs the vote of a replica that holds it. That
     // replica refuses here, unless the candidate holds the entry too. The last term counts before the length,
     // because a long log may be full of a deposed leader's uncommitted entries.
-    let ignores_log = voter.flaw == Some(Flaw::IgnoresOlderLog); // flaw
-    if theirs < voter.last_log && !ignores_log {
+    let is_behind = theirs < voter.last_log;
+    let is_behind = is_behind && !voter.flaws.has(Flaw::IgnoresOlderLog); // flaw
+    let by_length = voter.flaws.has_variant(Variant::LongestLogWins); // variant
+    let is_shorter = theirs.index < voter.last_log.index; // variant
+    let is_behind = if by_length { is_shorter } else { is_behind }; // variant
+    if is_behind {
         return VoteDecision::LogOutOfDate {
             ours: voter.last_log,
             theirs,
         };
     }
     VoteDecision::Granted
-}
-
-/// Like [`decide_vote`], for a voter with these flaws and variants.
-#[doc(hidden)]
-pub fn decide_vote_by(
-    flaws: Flaws,
-    voter: &Voter,
-    candidate: ReplicaId,
-    candidate_term: Term,
-    theirs: Position,
-    purpose: VotePurpose,
-) -> VoteDecision {
-    let ours = voter.last_log;
-    let by_length = flaws.has_variant(Variant::LongestLogWins); // variant
-    match decide_vote(
-        &voter.breaking(flaws),
-        candidate,
-        candidate_term,
-        theirs,
-        purpose,
-    ) {
-        VoteDecision::Granted if by_length && theirs.index < ours.index => {
-            VoteDecision::LogOutOfDate { ours, theirs }
-        }
-        VoteDecision::LogOutOfDate { .. } if by_length && theirs.index >= ours.index => {
-            VoteDecision::Granted
-        }
-        decision => decision,
-    }
 }
 
 /// Performs the consistency check of `AppendEntries` (§5.3). A position before the last compacted entry

@@ -265,11 +265,10 @@ fn by_rules(replica: &Replica, message: &Message) -> Effects {
                 term: replica.term().max(message.term),
                 voted_for: replica.voted_for().filter(|_| !later),
                 last_log: replica.log().last(),
-                flaw: None,
+                flaws,
             };
             let candidate = message.from;
-            let decision =
-                rules::decide_vote_by(flaws, &voter, candidate, message.term, last_log, purpose);
+            let decision = rules::decide_vote(&voter, candidate, message.term, last_log, purpose);
             effects.decisions.push(Decision::Vote {
                 candidate,
                 term: message.term,

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::flaw::Flaws;
 use raftarium_raft::rng::Pcg32;
 use raftarium_raft::rules::{Candidacy, Voter, decide_commit, decide_election, decide_match};
 use raftarium_raft::rules::{decide_vote, merge, next_after_rejection};
@@ -209,7 +210,7 @@ fn no_number_is_too_large_for_a_rule() {
                     term,
                     voted_for: None,
                     last_log: log.last(),
-                    flaw: None,
+                    flaws: Flaws::NONE,
                 };
                 let _ = decide_vote(&voter, id(2), Term(base), prev_log, VotePurpose::PreVote);
                 let decision = decide_election(&Candidacy {
