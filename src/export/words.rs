@@ -69,8 +69,9 @@ fn what(happening: &Happening) -> String {
         } => match outcome {
             Outcome::Taken => format!("receive {}", message(it)),
             Outcome::Refused(refusal) => format!("refuse {}: {refusal}", message(it)),
-            Outcome::OlderTerm { current } => {
-                format!("ignore {}: already in term {current}", message(it))
+            Outcome::OlderTerm { current, rejected } => {
+                let verb = if *rejected { "reject" } else { "ignore" };
+                format!("{verb} {}: already in term {current}", message(it))
             }
             Outcome::NotAsked { role } => format!("ignore {}: as {role}", message(it)),
             Outcome::NothingNew => format!("receive {}: nothing new", message(it)),

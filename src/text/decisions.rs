@@ -5,8 +5,8 @@ use raftarium_sentence::{Text, sentence};
 use crate::flaw::Flaw;
 use crate::raft::{
     ChangeDecision, CommitDecision, CorrectDecision, Decision, ElectionDecision, KeepDecision,
-    MatchDecision, NoLease, QuorumDecision, ReadDecision, ReplicaId, Term, TransferDecision,
-    VoteDecision, VotePurpose,
+    MatchDecision, NoLease, OlderTermDecision, QuorumDecision, ReadDecision, ReplicaId, Term,
+    TransferDecision, VoteDecision, VotePurpose,
 };
 
 include!(concat!(env!("OUT_DIR"), "/decisions.rs"));
@@ -20,6 +20,16 @@ pub fn decision(id: ReplicaId, decision: &Decision) -> String {
             purpose,
             decision,
         } => vote(id, candidate, term, purpose, decision),
+        Decision::OlderTerm {
+            from,
+            term,
+            current,
+            decision,
+        } => match decision {
+            OlderTermDecision::Rejected => sentence!(old_rejected, from, term, current),
+            OlderTermDecision::Ignored => sentence!(old_ignored, from, term, current),
+            OlderTermDecision::Taken => sentence!(old_taken, from, term, current),
+        },
         Decision::Match { leader, decision } => log_match(leader, decision),
         Decision::Commit { decision } => commit(decision),
         Decision::Election { decision } => election(decision),

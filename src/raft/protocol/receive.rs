@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::catch_up::{self, Fetched};
+use super::decisions::{Decision, OlderTermDecision};
 use super::effects::{Effects, ReadReady};
 use super::follower::{self, Append};
 use super::incoming::Chunk;
@@ -10,6 +11,7 @@ use super::leader::answer::{Answer, Rejection};
 use super::refusal::Receiver;
 use super::replica::Replica;
 use super::role::Role;
+use super::rules;
 use super::types::ids::ReplicaId;
 use super::types::message::{Body, Message};
 use crate::flaw::Flaw;
@@ -50,44 +52,51 @@ impl Replica {
             self.role.enter_term(&mut self.core, term, effects);
         }
         if term < current {
-            let counts_old = self.core.breaks(Flaw::CountsOldAnswers);
-            if counts_old {
-                effects.note_flaw(Flaw::CountsOldAnswers); // flaw
-            }
-            match *body {
-                Body::RequestVote { last_log, purpose } => {
-                    self.on_request_vote(from, term, last_log, purpose, effects);
-                }
-                Body::AppendEntries {
+            self.receive_from_older_term(message, effects);
+        } else {
+            self.receive_in_term(from, body, effects);
+        }
+    }
+
+    fn receive_from_older_term(&mut self, message: &Message, effects: &mut Effects) {
+        let (from, term, body) = (message.from, message.term, &message.body);
+        if let &Body::RequestVote { last_log, purpose } = body {
+            return self.on_request_vote(from, term, last_log, purpose, effects);
+        }
+        let leading = self.leadership().is_some();
+        let decision = rules::decide_older_term(body, leading, self.log(), self.core.flaws);
+        effects.decisions.push(Decision::OlderTerm {
+            from,
+            term,
+            current: self.term(),
+            decision,
+        });
+        match (decision, body) {
+            (OlderTermDecision::Rejected, _) => self.core.send(from, Body::AppendStale, effects),
+            (OlderTermDecision::Ignored, _) => {}
+            // The sender does not become this replica's leader.
+            (
+                OlderTermDecision::Taken,
+                &Body::AppendEntries {
                     prev_log,
                     ref entries,
                     leader_commit,
                     round,
-                } if self.core.uses(Variant::AcceptsOlderTerm) && self.leadership().is_none() => {
-                    let append = Append {
-                        prev_log,
-                        entries,
-                        leader_commit,
-                        round,
-                    };
-                    follower::on_append_entries(&mut self.core, from, &append, effects); // variant
-                }
-                // A deposed leader learns the new term from this answer, and steps down.
-                Body::AppendEntries { .. } | Body::InstallSnapshot { .. } | Body::TimeoutNow => {
-                    self.core.send(from, Body::AppendStale, effects);
-                }
-                Body::Vote { .. } if counts_old => self.receive_in_term(from, body, effects), // flaw
-                Body::AppendAccepted { match_index, .. }
-                    if counts_old && match_index <= self.core.durable.log.last_index() =>
-                {
-                    self.receive_in_term(from, body, effects); // flaw
-                }
-                // Answers to requests of an older term are void (§5.1).
-                _ => {}
+                },
+            ) => {
+                let append = Append {
+                    prev_log,
+                    entries,
+                    leader_commit,
+                    round,
+                };
+                follower::on_append_entries(&mut self.core, from, &append, effects); // variant
             }
-            return;
+            (OlderTermDecision::Taken, _) => {
+                effects.note_flaw(Flaw::CountsOldAnswers); // flaw
+                self.receive_in_term(from, body, effects); // flaw
+            }
         }
-        self.receive_in_term(from, body, effects);
     }
 
     /// Dispatches a message of the current term to its handler.

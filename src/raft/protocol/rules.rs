@@ -18,11 +18,13 @@
 //! `flaws` are rules that are broken on purpose (see [`crate::flaw`]); with `None` each rule is as in the
 //! paper. A line that only a flaw needs ends with `// flaw`.
 
-use super::decisions::{CommitDecision, ElectionDecision, MatchDecision, VoteDecision};
+use super::decisions::{
+    CommitDecision, ElectionDecision, MatchDecision, OlderTermDecision, VoteDecision,
+};
 use super::types::entries::Entries;
 use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::log::Log;
-use super::types::message::VotePurpose;
+use super::types::message::{Body, VotePurpose};
 use crate::flaw::{Flaw, Flaws};
 use crate::variant::Variant;
 
@@ -48,6 +50,34 @@ pub struct Voter {
     pub last_log: Position,
     /// The voter's flaws and variants.
     pub flaws: Flaws,
+}
+
+/// Decides what to do with a message from an older term (§5.1). `leading` is true if the receiver is the
+/// leader, and `log` is the receiver's log.
+pub fn decide_older_term(
+    body: &Body,
+    leading: bool,
+    log: &Log,
+    flaws: impl Into<Flaws>,
+) -> OlderTermDecision {
+    let flaws = flaws.into();
+    let accepts = flaws.has_variant(Variant::AcceptsOlderTerm) && !leading; // variant
+    let counts = flaws.has(Flaw::CountsOldAnswers); // flaw
+    let counts_up_to = |index| counts && index <= log.last_index(); // flaw
+    match *body {
+        Body::AppendEntries { .. } if accepts => OlderTermDecision::Taken, // variant
+        Body::Vote { .. } if counts => OlderTermDecision::Taken,           // flaw
+        Body::AppendAccepted { match_index, .. } if counts_up_to(match_index) => {
+            OlderTermDecision::Taken // flaw
+        }
+        // A deposed leader or an outdated candidate learns the new term from the reply, and steps down.
+        Body::RequestVote { .. }
+        | Body::AppendEntries { .. }
+        | Body::InstallSnapshot { .. }
+        | Body::TimeoutNow => OlderTermDecision::Rejected,
+        // Answers to requests of an older term are void.
+        _ => OlderTermDecision::Ignored,
+    }
 }
 
 /// Decides whether to vote for a candidate. A replica has one vote per term, first come first served (§5.2),

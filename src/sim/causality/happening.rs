@@ -226,10 +226,12 @@ pub enum Outcome {
     Taken,
     /// The message is malformed: no correct replica would send it.
     Refused(Refusal),
-    /// The message is from an older term (§5.1). At most, the receiver tells the sender so.
+    /// The receiver rejects or ignores the message, because it is from an older term (§5.1).
     OlderTerm {
         /// The receiver's term.
         current: Term,
+        /// True if the receiver rejects the message with a reply, and false if it ignores the message.
+        rejected: bool,
     },
     /// The receiver ignores the message, because it answers a request that is no longer pending or asks for
     /// something that a replica in the receiver's role does not do.

@@ -1,10 +1,11 @@
 //! Summarises messages, and decides which messages and decisions matter to the event graph.
 
 use raftarium_raft::{
-    self as raft, CommitDecision, Decision, ElectionDecision, LogIndex, Message, QuorumDecision,
+    self as raft, CommitDecision, Decision, ElectionDecision, LogIndex, Message, OlderTermDecision,
+    QuorumDecision, VoteDecision,
 };
 
-use super::happening::MessageSummary;
+use super::happening::{MessageSummary, Outcome};
 use crate::network::packet::{Body, Packet};
 use crate::scenario::action::MessageId;
 use crate::view::{Endpoint, MessageKind, RoleKind};
@@ -63,7 +64,8 @@ fn index_of(message: &Message) -> LogIndex {
 }
 
 /// True if a decision is worth recording in the event graph. Only three routine decisions are not: a leader
-/// still has its quorum, no new entry is on a quorum yet, and an election timer is still running.
+/// still has its quorum, no new entry is on a quorum yet, and an election timer is still running. The usual
+/// decisions on an older term are recorded as the [outcome](older_term) of their message instead.
 pub(super) fn is_noteworthy(decision: &Decision) -> bool {
     !matches!(
         decision,
@@ -73,18 +75,27 @@ pub(super) fn is_noteworthy(decision: &Decision) -> bool {
             decision: CommitDecision::NoQuorum { .. }
         } | Decision::Election {
             decision: ElectionDecision::Waiting { .. }
+        } | Decision::OlderTerm {
+            decision: OlderTermDecision::Rejected | OlderTermDecision::Ignored,
+            ..
         }
     )
 }
 
-/// True if a step has answered an `AppendEntries` by its content. A changed rule may do so for an older term.
-pub(super) fn compares_logs(effects: &raft::Effects) -> bool {
-    effects.messages.iter().any(|reply| {
-        matches!(
-            reply.body,
-            raft::Body::AppendAccepted { .. } | raft::Body::AppendRejected { .. }
-        )
-    })
+/// Returns the outcome of a message that `decision` rejects or ignores for its older term.
+pub(super) fn older_term(decision: &Decision) -> Option<Outcome> {
+    let (current, decision) = match *decision {
+        Decision::OlderTerm {
+            current, decision, ..
+        } => (current, decision),
+        Decision::Vote {
+            decision: VoteDecision::OlderTerm { current },
+            ..
+        } => (current, OlderTermDecision::Rejected),
+        _ => return None,
+    };
+    let rejected = decision == OlderTermDecision::Rejected;
+    (decision != OlderTermDecision::Taken).then_some(Outcome::OlderTerm { current, rejected })
 }
 
 /// True if a replica in this role handles this kind of message when the message is from its own term.

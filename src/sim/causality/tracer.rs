@@ -8,7 +8,7 @@ use raftarium_raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 
 use super::graph::{Beginning, BeginningReplica, CausalGraph};
 use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
-use super::message::{compares_logs, is_noteworthy, listens, says_something};
+use super::message::{is_noteworthy, listens, older_term, says_something};
 use crate::client::ClientFact;
 use crate::network::links::LinkEnds;
 use crate::network::packet::Packet;
@@ -239,10 +239,8 @@ impl Tracer {
         let effects = &stepped.pending.effects;
         *outcome = if let Some(refusal) = effects.refused {
             Outcome::Refused(refusal)
-        } else if summary.term < before.term && !compares_logs(effects) {
-            Outcome::OlderTerm {
-                current: before.term,
-            }
+        } else if let Some(outcome) = effects.decisions.iter().find_map(older_term) {
+            outcome
         } else if !does && summary.term == before.term && !listens(before.role, summary.kind) {
             Outcome::NotAsked { role: before.role }
         } else if does || says_something(summary.kind) {

@@ -27,21 +27,6 @@ macro_rules! message_kinds {
     };
 }
 
-impl MessageKind {
-    /// True if a replica in a later term rejects this kind of message. It ignores the others (§5.1).
-    pub(crate) fn is_rejected_if_old(self) -> bool {
-        matches!(
-            self,
-            Self::RequestVote
-                | Self::RequestPreVote
-                | Self::Heartbeat
-                | Self::AppendEntries
-                | Self::InstallSnapshot
-                | Self::TimeoutNow
-        )
-    }
-}
-
 message_kinds! {
     /// A candidate asks for a vote.
     RequestVote = 0,

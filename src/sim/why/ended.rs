@@ -2,7 +2,8 @@
 
 use raftarium_raft::flaw::Flaws;
 use raftarium_raft::{
-    CommitDecision, CorrectDecision, Decision, MatchDecision, ReplicaId, VoteDecision, VotePurpose,
+    CommitDecision, CorrectDecision, Decision, MatchDecision, OlderTermDecision, ReplicaId,
+    VoteDecision, VotePurpose,
 };
 use raftarium_sentence::{Text, ToText, sentence};
 
@@ -40,13 +41,14 @@ pub(super) fn why(graph: &CausalGraph, message: MessageId, world: &World) -> Opt
                 Outcome::Refused(refusal) => {
                     Explanation::new(sentence!(was_refused, to, at, refusal = refusal.text()))
                 }
-                Outcome::OlderTerm { current } if summary.kind.is_rejected_if_old() => {
+                &Outcome::OlderTerm { current, rejected } => {
                     let term = summary.term;
-                    Explanation::new(sentence!(was_rejected_old, to, at, term, current)).by("§5.1")
-                }
-                Outcome::OlderTerm { current } => {
-                    Explanation::new(sentence!(was_old, to, at, term = summary.term, current))
-                        .by("§5.1")
+                    let answer = if rejected {
+                        sentence!(was_rejected_old, to, at, term, current)
+                    } else {
+                        sentence!(was_old, to, at, term, current)
+                    };
+                    Explanation::new(answer).by("§5.1")
                 }
                 Outcome::NotAsked { role } => {
                     Explanation::new(sentence!(was_unasked, to, at, role = role_name(*role)))
@@ -131,7 +133,7 @@ fn broken_commit(
 }
 
 /// Describes what a replica did with a message according to `decision`, and cites the rule. Returns `None`
-/// unless the decision is about a vote, a log match or a commit.
+/// unless the decision is about a vote, an older term, a log match or a commit.
 fn outcome(to: ReplicaId, at: &str, decision: Decision, flaws: Flaws) -> Option<Explanation> {
     let (answer, rule) = match decision {
         Decision::Vote {
@@ -151,6 +153,12 @@ fn outcome(to: ReplicaId, at: &str, decision: Decision, flaws: Flaws) -> Option<
             };
             (answer, rule)
         }
+        Decision::OlderTerm {
+            term,
+            current,
+            decision: OlderTermDecision::Taken,
+            ..
+        } => (sentence!(received_old, to, at, term, current), "§5.1"),
         Decision::Match {
             decision: MatchDecision::Matched,
             ..

@@ -1,9 +1,8 @@
 //! Explains what will happen to a message in flight, and why.
 
-use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     Body as RaftBody, CommitDecision, Decision, Effects, Input, LogIndex, MatchDecision, Message,
-    Replica, ReplicaId, Role, VoteDecision, VotePurpose, rules,
+    OlderTermDecision, Replica, ReplicaId, Role, VoteDecision, VotePurpose, rules,
 };
 use raftarium_sentence::{Text, sentence};
 
@@ -139,7 +138,6 @@ fn outcome(
     after: Option<&Replica>,
 ) -> Explanation {
     let to = replica.id();
-    let (term, current) = (message.term, replica.term());
     if let Some(refusal) = effects.refused {
         return Explanation::new(sentence!(would_refuse, to, refusal = refusal.text()));
     }
@@ -147,24 +145,7 @@ fn outcome(
     if let Some(why) = decisions.find_map(|&it| decided(replica, message.from, it)) {
         return why;
     }
-    if term < current {
-        let answer = match message.body {
-            RaftBody::AppendEntries { .. } if takes_old_appends(replica) => {
-                sentence!(would_accept_old, to, term)
-            }
-            RaftBody::AppendEntries { .. }
-            | RaftBody::InstallSnapshot { .. }
-            | RaftBody::TimeoutNow => sentence!(would_reject_old, to, term, current),
-            _ => sentence!(would_ignore_old, to, term, current),
-        };
-        return Explanation::new(answer).by("§5.1");
-    }
     of_its_kind(replica, message, effects, after)
-}
-
-/// True if a changed rule lets a replica handle an `AppendEntries` from an older term like any other.
-fn takes_old_appends(replica: &Replica) -> bool {
-    replica.flaws().has_variant(Variant::AcceptsOlderTerm) && replica.leadership().is_none()
 }
 
 /// Describes the effects of a message by its kind, for a message that leads to no recorded decision.
@@ -253,8 +234,8 @@ fn acknowledged(leader: &Replica, follower: ReplicaId) -> Option<LogIndex> {
 }
 
 /// Predicts the receiver's decision by evaluating Raft's rules on its state, without stepping the replica.
-/// Only a vote request, or an `AppendEntries` that would be rejected because the logs do not match, yields a
-/// decision.
+/// Only a vote request, a message from an older term, or an `AppendEntries` that would be rejected because the
+/// logs do not match, yields a decision.
 fn by_rules(replica: &Replica, message: &Message) -> Effects {
     let mut effects = Effects::default();
     let flaws = replica.flaws();
@@ -276,7 +257,16 @@ fn by_rules(replica: &Replica, message: &Message) -> Effects {
                 decision,
             });
         }
-        RaftBody::AppendEntries { prev_log, .. } if message.term >= replica.term() => {
+        ref body if message.term < replica.term() => {
+            let leading = replica.leadership().is_some();
+            effects.decisions.push(Decision::OlderTerm {
+                from: message.from,
+                term: message.term,
+                current: replica.term(),
+                decision: rules::decide_older_term(body, leading, replica.log(), flaws),
+            });
+        }
+        RaftBody::AppendEntries { prev_log, .. } => {
             let decision = rules::decide_match(replica.log(), prev_log, flaws);
             if decision != MatchDecision::Matched {
                 effects.decisions.push(Decision::Match {
@@ -316,6 +306,19 @@ fn decided(replica: &Replica, from: ReplicaId, decision: Decision) -> Option<Exp
                 _ => sentence!(would_refuse_vote, to, from, reason),
             };
             (answer, rule, needs)
+        }
+        Decision::OlderTerm {
+            term,
+            current,
+            decision,
+            ..
+        } => {
+            let answer = match decision {
+                OlderTermDecision::Rejected => sentence!(would_reject_old, to, term, current),
+                OlderTermDecision::Ignored => sentence!(would_ignore_old, to, term, current),
+                OlderTermDecision::Taken => sentence!(would_accept_old, to, term),
+            };
+            (answer, "§5.1", None)
         }
         Decision::Match { decision, .. } => {
             let needs = sentence!(tries_earlier, from);

@@ -3,8 +3,10 @@
 
 use raftarium::flaw::Flaw;
 use raftarium::raft::{CommitDecision, CorrectDecision, Decision, LogIndex, ReplicaId, Term};
+use raftarium::sim::action::Action;
 use raftarium::sim::causality::What;
 use raftarium::sim::scenario::{Scenario, demonstrations};
+use raftarium::sim::view::{Endpoint, MessageKind, RoleKind};
 use raftarium::sim::why::{Question, Why};
 use raftarium::sim::{Timeline, World};
 
@@ -102,6 +104,36 @@ fn an_entry_of_an_older_term_that_is_committed_by_a_broken_rule_is_told_so() {
             }
     });
     assert!(told, "{:?}", detail.decisions);
+}
+
+/// The vote that elects a leader is not called ignored, before or after it arrives.
+#[test]
+fn an_old_vote_that_a_flaw_counts_is_said_to_be_taken() {
+    let shipped = demonstrations().iter();
+    let shipped = shipped.clone().find(|it| it.name == "counts-old-answers");
+    let scenario = shipped.expect("it ships").scenario();
+    let seed = scenario.seed.unwrap_or(1);
+    let mut timeline = Timeline::new(scenario, seed);
+    let question = loop {
+        let due = timeline.next_due().expect("an old vote arrives");
+        if let Action::Deliver { message } = due.action
+            && let vote = timeline.world().message_detail(message).unwrap().view
+            && let (MessageKind::VoteGranted, Endpoint::Replica(to)) = (vote.kind, vote.to)
+            && let receiver = timeline.world().replica_detail(to, 0).unwrap().view
+            && receiver.role == RoleKind::Candidate
+            && vote.term < receiver.term
+        {
+            break Question::Message { message };
+        }
+        timeline.step().unwrap();
+    };
+    let foretold = timeline.why(question, None).unwrap();
+    timeline.step().unwrap();
+    let tracing = traced(&timeline, 0, timeline.world().now_us());
+    let reported = timeline.why(question, Some(tracing.graph())).unwrap();
+    for why in [foretold, reported] {
+        assert!(why.answer.contains("a changed rule let"), "{why:?}");
+    }
 }
 
 /// Returns the answers about the messages that let a leader commit, in the first seconds of a scenario.

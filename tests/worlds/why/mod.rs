@@ -14,9 +14,9 @@ mod translation;
 mod truth;
 
 use raftarium::kv::ClientId;
-use raftarium::raft::{Decision, ElectionDecision, LogIndex, ReplicaId};
+use raftarium::raft::{Decision, ElectionDecision, LogIndex, OlderTermDecision, ReplicaId};
 use raftarium::sim::action::{Action, MessageId};
-use raftarium::sim::causality::{HappeningId, Outcome, What};
+use raftarium::sim::causality::{HappeningId, MessageSummary, Outcome, What};
 use raftarium::sim::view::{Endpoint, MessageKind, Status};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, Tracing, World};
@@ -171,11 +171,15 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
                 .filter_map(|it| match it.what {
                     What::Decided(
                         decision @ (Decision::Vote { .. }
+                        | Decision::OlderTerm { .. }
                         | Decision::Match { .. }
                         | Decision::Commit { .. }),
                     ) => Some(decision),
                     What::Decided(decision @ Decision::Read { .. }) if asks_to_read => {
                         Some(decision)
+                    }
+                    What::Received { letter, outcome } if letter.message == message => {
+                        older_term(&letter, outcome)
                     }
                     _ => None,
                 })
@@ -193,6 +197,25 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
         has_few_seeds() || (foretold > 500 && silent > 500),
         "{foretold} {silent}"
     );
+}
+
+/// Returns the decision on an older term that the graph records only as the outcome of a message.
+fn older_term(message: &MessageSummary, outcome: Outcome) -> Option<Decision> {
+    let (Endpoint::Replica(from), Outcome::OlderTerm { current, .. }) = (message.from, outcome)
+    else {
+        return None;
+    };
+    let decision = match message.kind {
+        MessageKind::RequestVote | MessageKind::RequestPreVote => return None,
+        kind if is_request(kind) => OlderTermDecision::Rejected,
+        _ => OlderTermDecision::Ignored,
+    };
+    Some(Decision::OlderTerm {
+        from,
+        term: message.term,
+        current,
+        decision,
+    })
 }
 
 /// True for the requests of a leader or a candidate, which get a reply whatever their term.

@@ -1,6 +1,5 @@
 /** A step by events gives its replica's decision, and the changes of the variables in the paper's Figure 2. */
 import decisions from "../../../src/text/en/decisions.json" with { type: "json" };
-import happenings from "../../../src/text/en/happenings.json" with { type: "json" };
 import notices from "../../../src/text/en/notices.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
@@ -81,7 +80,7 @@ test("in random runs, each step and each action by hand tells what has really ha
   // Other seeds need not reach every kind of step.
   const kinds = [
     /ran out.* write/,
-    /so it rejects/,
+    /Rejected R\d+'s message from term/,
     /messages leave/,
     /has lost/,
     /times out early/,
@@ -188,6 +187,10 @@ test("an action in the past is told as a step, and still says where the old futu
   expect(click(lab, R1, "Crash")).toMatch(new RegExp(`^R1 crashes.* ${words.new_branch}$`));
 });
 
+function rejection(replica: string): string {
+  return `${replica}: ${say(decisions.old_rejected_in_full, { from: "R1", term: 1, current: 2 })}`;
+}
+
 for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
   test(`with ${rules.length} changed rules, a step and “Why?” agree on an old leader's heartbeat`, ({
     lab,
@@ -204,7 +207,6 @@ for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
     }
     // A delivery by hand passes a cut.
     lab.apply({ cut: { from: 1, to: 3 } });
-    const rejection = (replica: string) => say(happenings.message_outdated, { replica, term: 2 });
     expect(click(lab, other, "Deliver now")).toContain(rejection("R3"));
 
     const rejects = rules.length === 0;
@@ -240,9 +242,7 @@ test("an old leader's snapshot is rejected, even where a changed rule accepts ol
   lab.apply({ time_out: { replica: 2 } });
   lab.apply({ time_out: { replica: 2 } });
   expect(lab.simulation.why({ message: { message: id } })?.answer).toContain("would reject it");
-  expect(click(lab, { kind: "message", id }, "Deliver now")).toContain(
-    say(happenings.message_outdated, { replica: "R2", term: 2 }),
-  );
+  expect(click(lab, { kind: "message", id }, "Deliver now")).toContain(rejection("R2"));
 });
 
 /** Steps by single events, and returns the texts of those that changed a variable or made a decision. */
@@ -275,7 +275,8 @@ test("a step gives the reason for a refused vote, also in Chinese, and “Step b
 }) => {
   const refusal = () => {
     lab.open("refused-vote", 500_000);
-    const last = () => lab.simulation.replica(1, 0).decisions.at(-1)?.decision;
+    const last = () =>
+      lab.simulation.replica(1, 0).decisions.findLast((it) => "vote" in it.decision)?.decision;
     const before = JSON.stringify(last());
     while (JSON.stringify(last()) === before) {
       lab.controller.step();

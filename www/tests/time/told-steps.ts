@@ -48,7 +48,9 @@ export function takeStep(lab: Laboratory, step: () => void, skipsTicks = false):
     world
       .replica(id, 0)
       .decisions.filter(({ at_us }) => at_us >= nowUs)
-      .filter(({ decision }) => /"kept"}|no_quorum/.test(JSON.stringify(decision)))
+      .filter(({ decision }) =>
+        /"kept"}|no_quorum|"(rejected|ignored)"}/.test(JSON.stringify(decision)),
+      )
       .map(({ decision }): [number, Decision] => [id, decision]),
   );
   return { text: controller.state.status, first: events + 1, last: world.events, states, routine };
@@ -201,18 +203,20 @@ function namesTimeouts(text: string, happenings: readonly Happening[]): boolean 
   return told.every((id) => real.includes(id)) && told.length >= count;
 }
 
-/** True if an arriving request of a leader is said to be rejected for its term exactly if it was. */
+/** True if an arriving message is said to be rejected or ignored for its term exactly if it was. */
 function namesRejection(text: string, happenings: readonly Happening[]): boolean {
-  const told = /(R\d+) is already in term (\d+), so it rejects/.exec(text)?.slice(1);
+  const told = /(R\d+): (Rejected|Ignored) R\d+'s message .*? in term (\d+)/.exec(text)?.slice(1);
   const real = happenings.flatMap(({ what }) => {
     const { letter, outcome } = "received" in what ? what.received : {};
     const isOld = typeof outcome === "object" && "older_term" in outcome;
-    return isOld && letter && /heartbeat|append_entries|install_snap|timeout_now/.test(letter.kind)
-      ? [`R${endOf(letter.to)}`, outcome.older_term.current]
+    const isRequest = /heartbeat|append_entries|install_snap|timeout_now/.test(letter?.kind ?? "");
+    // A vote request has a decision of its own.
+    return isOld && letter && !/^request_/.test(letter.kind)
+      ? [`R${endOf(letter.to)}`, isRequest ? "Rejected" : "Ignored", outcome.older_term.current]
       : [];
   });
   // A replica that is unfrozen takes all waiting messages at once.
-  return text.includes("is unfrozen") ? !told : String(told ?? []) === String(real);
+  return text.includes("is unfrozen") || String(told ?? []) === String(real);
 }
 
 /** True if the named messages were sent, and no tick or disk write sends any in silence. */

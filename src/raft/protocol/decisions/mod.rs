@@ -24,6 +24,18 @@ pub enum Decision {
         /// The decision.
         decision: VoteDecision,
     },
+    /// The decision on a message from an older term. A vote request gets a [`Vote`](Self::Vote) decision
+    /// instead.
+    OlderTerm {
+        /// The sender.
+        from: ReplicaId,
+        /// The message's term.
+        term: Term,
+        /// The receiver's term.
+        current: Term,
+        /// The decision.
+        decision: OlderTermDecision,
+    },
     /// The decision whether the replica's log matches the leader's.
     Match {
         /// The leader.
@@ -170,6 +182,19 @@ pub enum VoteDecision {
         /// The promise binds for this many more ticks.
         ticks_left: u32,
     },
+}
+
+/// The decision on a message from an older term (§5.1).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum OlderTermDecision {
+    /// The message is a request, and the reply tells its sender the current term.
+    Rejected,
+    /// The message has no effect, and gets no reply.
+    Ignored,
+    /// A flaw or a variant makes the replica handle the message regardless of its term.
+    Taken,
 }
 
 /// The decision whether the log matches the leader's at `prevLogIndex` (§5.3).

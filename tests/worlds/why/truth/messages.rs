@@ -149,6 +149,10 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("it is from term #, and", |facts, said| {
         facts.message().view.term == said.term(0) && said.term(0) < facts.receiver().term()
     }),
+    ("its old term #, because a changed rule", |facts, said| {
+        let (term, receiver) = (facts.message().view.term, facts.receiver());
+        term == said.term(0) && term < receiver.term() && receiver.flaws().any_ever()
+    }),
     ("@ is already in term #", |facts, said| {
         facts.seen(said.replica(0)).term == said.term(1)
     }),

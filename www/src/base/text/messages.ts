@@ -31,18 +31,6 @@ export const IS_REPLY: Record<MessageKind, boolean> = {
   fetched_snapshot: true,
 };
 
-/** True if a replica in a later term rejects this kind of message. It ignores the others (§5.1). */
-export function isRejectedIfOld(kind: MessageKind): boolean {
-  return [
-    "request_vote",
-    "request_pre_vote",
-    "heartbeat",
-    "append_entries",
-    "install_snapshot",
-    "timeout_now",
-  ].includes(kind);
-}
-
 export function messageName(kind: MessageKind): string {
   return words[kind];
 }

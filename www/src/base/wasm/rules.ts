@@ -19,11 +19,6 @@ export function comparesLengths(rules: Rules, id: number): boolean {
   return follows(rules, "longest-log-wins", id);
 }
 
-/** True if a replica takes an AppendEntries from an older term, unless that replica leads. */
-export function acceptsOlderTerm(rules: Rules, id: number): boolean {
-  return follows(rules, "accepts-older-term", id);
-}
-
 function follows(rules: Rules, wanted: string, id: number): boolean {
   return (rules ?? []).some((rule) => {
     const { name, replica = id } = typeof rule === "string" ? { name: rule, replica: id } : rule;

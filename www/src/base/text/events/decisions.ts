@@ -73,6 +73,8 @@ const DECISIONS: Cases<Decision, string> = {
       ? say(words.vote_granted_in_full, { candidate, term })
       : say(words.no_vote, { candidate, term, why: match(decision, NO_VOTES) });
   },
+  older_term: ({ from, term, current, decision }) =>
+    say(words[`old_${decision}_in_full`], { from: replicaName(from), term, current }),
   match: ({ leader, decision }) => match(decision, matches(replicaName(leader))),
   commit: ({ decision }) => match(decision, COMMITS),
   election: ({ decision }) => match(decision, ELECTIONS),

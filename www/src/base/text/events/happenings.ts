@@ -5,7 +5,6 @@ import notices from "../../../../../src/text/en/notices.json" with { type: "json
 import type {
   Decision,
   Happening,
-  MessageKind,
   MessageSummary,
   Outcome,
   Place,
@@ -15,7 +14,7 @@ import { type Cases, match } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { comparesLengths, type Rules } from "../../wasm/rules.js";
 import { actionText } from "../actions.js";
-import { isRejectedIfOld, messageName } from "../messages.js";
+import { messageName } from "../messages.js";
 import {
   answerText,
   clientName,
@@ -82,7 +81,7 @@ const SENTENCES = (
       const receipt = you
         ? say(words.you_received, { message, from })
         : say(words.received, { who, message, from });
-      return match(outcome, outcomes(receipt, summary.kind));
+      return match(outcome, outcomes(receipt));
     },
     lost: ({ letter: summary, cause }) =>
       say(notices.message_lost, {
@@ -203,14 +202,11 @@ const ABOUT: { readonly [Kind in MessageSummary["kind"]]?: (number: number) => s
   snapshot_received: snapshotUpTo,
 };
 
-const outcomes = (receipt: string, kind: MessageKind): Cases<Outcome, string> => ({
+const outcomes = (receipt: string): Cases<Outcome, string> => ({
   taken: () => sentence(receipt),
   refused: (refusal) => say(words.received_refused, { receipt, refusal: refusalText(refusal) }),
-  older_term: ({ current }) =>
-    say(isRejectedIfOld(kind) ? words.rejected_older_term : words.received_older_term, {
-      receipt,
-      current,
-    }),
+  older_term: ({ current, rejected }) =>
+    say(rejected ? words.rejected_older_term : words.received_older_term, { receipt, current }),
   not_asked: ({ role }) => say(words.received_not_asked, { receipt, role: roleName(role) }),
   nothing_new: () => say(words.received_nothing_new, { receipt }),
 });

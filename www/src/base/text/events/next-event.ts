@@ -1,21 +1,13 @@
 /** Describes the next event in a sentence, for a user who steps through events. */
 import words from "../../../../../src/text/en/happenings.json" with { type: "json" };
 import timeline from "../../../../../src/text/en/timeline.json" with { type: "json" };
-import type {
-  Action,
-  LinkView,
-  LossCause,
-  ReplicaView,
-  Simulation,
-  View,
-} from "../../../../pkg/raftarium.js";
+import type { Action, LinkView, LossCause, Simulation, View } from "../../../../pkg/raftarium.js";
 import { Due } from "../../../../pkg/raftarium.js";
 import { findMessage, type InFlight } from "../../wasm/in-flight.js";
-import { acceptsOlderTerm, type Rules } from "../../wasm/rules.js";
 import { actionText } from "../actions.js";
-import { isRejectedIfOld, messageText } from "../messages.js";
+import { messageText } from "../messages.js";
 import { replicaName, sentence } from "../names.js";
-import { joined, say } from "../say.js";
+import { say } from "../say.js";
 import { lossCauses } from "./notices.js";
 
 export function nextEventText(simulation: Simulation): string {
@@ -52,7 +44,7 @@ function deliveryText(inFlight: InFlight, view: View): string {
 }
 
 /** Describes a message that has passed its link. The view may be from just before or just after the arrival. */
-export function arrivalText(inFlight: InFlight, { replicas, clients, rules }: View): string {
+export function arrivalText(inFlight: InFlight, { replicas, clients }: View): string {
   const message = messageText(inFlight);
   const receiver = replicas.find(({ id }) => id === inFlight.to);
   if (receiver?.status === "crashed") {
@@ -64,18 +56,7 @@ export function arrivalText(inFlight: InFlight, { replicas, clients, rules }: Vi
   if (clients.some(({ id, away }) => id === -inFlight.to && away)) {
     return lossText(inFlight, "away");
   }
-  const rejection =
-    receiver &&
-    rejectsForItsTerm(receiver, inFlight, rules) &&
-    say(words.message_outdated, { replica: replicaName(receiver.id), term: receiver.term });
-  return joined("sentences", [say(words.message_arrives, { message }), rejection]);
-}
-
-/** True if a replica rejects a request from an earlier term. The core records that decision only for votes. */
-function rejectsForItsTerm(receiver: ReplicaView, { kind, term }: InFlight, rules: Rules): boolean {
-  const isAppend = kind === "heartbeat" || kind === "append_entries";
-  const isExempt = isAppend && receiver.role !== "leader" && acceptsOlderTerm(rules, receiver.id);
-  return isRejectedIfOld(kind) && term < receiver.term && !isExempt;
+  return say(words.message_arrives, { message });
 }
 
 function lossText(inFlight: InFlight, cause: LossCause): string {

@@ -91,7 +91,8 @@ export function stepText(
   // No decision says what the user or the scenario has done.
   const actions = !delivered && actionsText(run, notices);
   const event = delivered ? arrivalText(delivered, view) : due;
-  const cause = actions || (!first && event);
+  // A decision on an older term does not say what kind of message has arrived.
+  const cause = actions || ((!first || "older_term" in first) && event);
   // The length of `log[]` does not show that entries were deleted.
   const effects = effectsIn(notices)
     .filter(({ what }, at) => at === 0 || "log_truncated" in what)
