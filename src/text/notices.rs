@@ -85,6 +85,7 @@ pub fn event(what: &TraceEvent) -> Option<String> {
         TraceEvent::LogTruncated {
             replica,
             last_index,
+            ..
         } => sentence!(log_truncated, replica, last_index),
         TraceEvent::MessageRefused {
             replica, refusal, ..

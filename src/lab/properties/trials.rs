@@ -249,6 +249,7 @@ impl Trials {
             TraceEvent::LogTruncated {
                 replica,
                 last_index,
+                ..
             } => self.note(Occasion::Truncated, replica, last_index.0),
             TraceEvent::SnapshotTaken { replica, index, .. }
             | TraceEvent::SnapshotInstalled { replica, index } => {

@@ -92,6 +92,8 @@ pub(crate) struct Stepped<'a> {
     pub(crate) pending: &'a Pending,
     pub(crate) before: RoleSummary,
     pub(crate) after: RoleSummary,
+    /// The index at which the replica's log ended before the step.
+    pub(crate) old_last_index: LogIndex,
     /// The sender of the message that caused the step, if a message caused it.
     pub(crate) heard: Option<ReplicaId>,
     /// The read that the step's input asked the replica to serve, if any.

@@ -52,6 +52,7 @@ impl Server {
         let served = Served::of(&input);
         let supplier = fetch::supplier(&input);
         let mut pending = self.spare.take();
+        let old_last_index = volatile.replica.log().last_index();
         let Transition { before, after } = volatile.step(input, &mut pending);
         volatile.note_fetch(supplier, &pending.effects, now_us);
         let flaw = Flaw::SendsBeforeWrite;
@@ -65,6 +66,7 @@ impl Server {
             pending: &pending,
             before,
             after,
+            old_last_index,
             heard,
             served,
             message,

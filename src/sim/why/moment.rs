@@ -149,6 +149,7 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
         TraceEvent::LogTruncated {
             replica,
             last_index,
+            ..
         } => Explanation::new(sentence!(truncated, at, replica, last_index))
             .by("§5.3")
             .needs(caveat(world.flaws())),

@@ -70,6 +70,7 @@ fn narrate_notice(director: &mut Director, notice: &TraceEvent) {
         TraceEvent::LogTruncated {
             replica,
             last_index,
+            ..
         } => narrate_truncation(director, replica, last_index),
         TraceEvent::MembershipAppended {
             replica,

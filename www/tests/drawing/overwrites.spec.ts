@@ -2,6 +2,7 @@
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../src/base/text/say.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
 import { Overwrites } from "../../src/model/describe/overwrites.js";
 import type { Overwrite } from "../../src/picture/scene/scene.js";
 import { call, expect, goTo, openPage } from "../cluster.js";
@@ -11,6 +12,7 @@ import { after, sceneIn } from "../geometry/partitions.js";
 import { ARRANGEMENTS, expectNoFaults, inEverySize } from "../geometry/pictures.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { textsOf } from "../looks.js";
+import { posterOf, stopsOf } from "./stops.js";
 
 /** Leaves two puts at a leader that is cut off, and heals. Returns that leader, and what each frame shows. */
 function healStaleLeader(lab: Laboratory) {
@@ -63,6 +65,23 @@ test("the word stays while paused, and belongs to its moment after a seek", ({ l
     return shownNow().length;
   });
   expect(counts).toEqual([0, 1, 0]);
+});
+
+test("a figure marks the same replaced entries going forward, going back and in a poster", ({
+  lab,
+}) => {
+  const forward = stopsOf(lab, "log-repair").map(({ scene }) => scene.overwrites);
+  const both = [{ replica: 2, first: 2, last: 3 }];
+  expect(forward).toContainEqual(both.map((it) => expect.objectContaining(it)));
+  const ranges = (all: readonly Overwrite[] = []) => all.map(({ first, last }) => [first, last]);
+  for (const expected of forward.slice(-4, -1).reverse()) {
+    COMMANDS.stepBack.run(lab.controller);
+    lab.awaitSeek();
+    lab.drawFrame();
+    expect(ranges(new Overwrites().see(lab.controller))).toEqual(ranges(expected));
+  }
+  const tag = { name: "log-repair", posterUs: 580_000, parts: ARRANGEMENTS.ring };
+  expect(posterOf(lab, tag).scene.overwrites).toMatchObject(both);
 });
 
 test("an entry that is appended and overwritten between two frames is named", ({ lab }) => {

@@ -331,7 +331,14 @@ function isTrue(fact: Fact, world: Simulation): unknown {
           !holders(fact.leader, index).includes(fact.replica),
       );
     case "deleted":
-      return occurred({ log_truncated: { replica: fact.replica, last_index: fact.first - 1 } });
+      return world.recent(Math.max(0, now_us - 50_000)).some(({ what }) => {
+        const cut = "log_truncated" in what ? what.log_truncated : undefined;
+        return (
+          cut?.replica === fact.replica &&
+          cut.last_index === fact.first - 1 &&
+          cut.old_last_index >= fact.first
+        );
+      });
     case "snapshot":
       return at(fact.replica).snapshot_index === fact.index;
     case "caught_up":

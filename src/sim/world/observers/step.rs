@@ -54,6 +54,7 @@ impl Observers {
             self.emit(TraceEvent::LogTruncated {
                 replica,
                 last_index,
+                old_last_index: stepped.old_last_index,
             });
         }
         self.trace_extensions(replica, effects);

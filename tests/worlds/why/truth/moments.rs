@@ -113,11 +113,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         |facts, said| {
             let (replica, last_index) = (said.replica(1), said.index(2));
             facts.happened(Some((said, 0)), |what| {
-                *what
-                    == TraceEvent::LogTruncated {
-                        replica,
-                        last_index,
-                    }
+                matches!(*what, TraceEvent::LogTruncated { replica: id, last_index: kept, .. }
+                    if (id, kept) == (replica, last_index))
             })
         },
     ),

@@ -229,6 +229,7 @@ fn diverging_log() {
         TraceEvent::LogTruncated {
             replica,
             last_index,
+            ..
         } if replica == cut_off => Some(last_index),
         _ => None,
     });

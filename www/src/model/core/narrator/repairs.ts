@@ -115,7 +115,7 @@ export class Repairs {
     return [...mismatches, ...facts];
   }
 
-  #logChange({ what }: Notice, { before, view }: Change): FaultFact[] {
+  #logChange({ what }: Notice, { view }: Change): FaultFact[] {
     if (
       "snapshot_installed" in what &&
       this.#mentions.tryAdd(["snapshot", what.snapshot_installed.replica]) &&
@@ -124,8 +124,8 @@ export class Repairs {
       return [{ kind: "snapshot", ...what.snapshot_installed }];
     }
     if ("log_truncated" in what) {
-      const { replica, last_index: kept } = what.log_truncated;
-      const hasLost = (before.replicas[replica - 1]?.log.last_index ?? 0) > kept;
+      const { replica, last_index: kept, old_last_index: last } = what.log_truncated;
+      const hasLost = last > kept;
       if (!this.#conflicting.delete(replica) && hasLost && this.#mayReportLoss(replica, view)) {
         return [{ kind: "deleted", replica, first: kept + 1 }];
       }
