@@ -17,6 +17,8 @@ pub(crate) struct Disk {
     pub(crate) durable: Durable,
     /// True if the disk's checksums do not match. A replica cannot start from a corrupt disk.
     pub(crate) corrupt: bool,
+    /// True if the latest crash has lost some or all of a write.
+    pub(crate) lost_write: bool,
     settings: DiskSettings,
     rng: Pcg32,
     /// The random number generator used only to decide how many records of a torn write survive.
@@ -52,6 +54,7 @@ impl Disk {
         Self {
             durable: Durable::default(),
             corrupt: false,
+            lost_write: false,
             settings,
             rng: Pcg32::fork(seed, "disk", u64::from(id.0)),
             tears: Pcg32::fork(seed, "tear", u64::from(id.0)),
@@ -158,6 +161,7 @@ impl Disk {
     pub(super) fn crash(&mut self) -> Option<Vec<Record>> {
         // The messages of these steps are lost with them, so no other replica has heard of their unpersisted
         // state.
+        self.lost_write = (self.waiting.iter()).any(|step| !step.effects.write.is_empty());
         self.waiting.clear();
         let unfinished = std::mem::take(&mut self.writing);
         let records = unfinished.iter().flat_map(|step| {

@@ -151,6 +151,7 @@ impl Server {
         out: &mut impl Output,
     ) {
         let intact = self.disk.surviving(write, records.len());
+        self.disk.lost_write |= intact < records.len();
         for record in &records[..intact] {
             self.disk.durable.apply(&record.write, &record.entries);
             // The checkers must learn what the disk holds. No messages are sent, because the replica has

@@ -378,6 +378,9 @@ pub struct DiskView {
     pub waiting: u32,
     /// The maximum duration of a disk write, in microseconds.
     pub write_us_max: u64,
+    /// True if the replica is crashed, and the crash has lost some or all of a write that was under way or
+    /// waiting.
+    pub lost_write: bool,
 }
 
 /// A client's open session, which the store uses to detect duplicate commands (thesis §6.3).

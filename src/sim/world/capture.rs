@@ -11,7 +11,7 @@ use crate::client::Client;
 use crate::network::links::LinkEnds;
 use crate::network::packet::{self, Fate, Packet};
 use crate::scenario::action::MessageId;
-use crate::server::{Disk, Server, role_kind};
+use crate::server::{Server, role_kind};
 use crate::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LogView, MemberKind, MembershipView, MessageDetail, MessageView,
@@ -89,7 +89,7 @@ impl World {
                 volatile.decisions.iter().cloned().collect()
             }),
             pending_requests: count(volatile.map_or(0, |volatile| volatile.owed.len())),
-            disk: disk_view(server.disk()),
+            disk: disk_view(server),
             sessions: volatile.map_or_else(Vec::new, |volatile| {
                 let open = volatile.store.open_sessions().take(entries);
                 open.map(session_view).collect()
@@ -154,13 +154,15 @@ fn carried(body: &packet::Body) -> String {
     }
 }
 
-fn disk_view(disk: &Disk) -> DiskView {
+fn disk_view(server: &Server) -> DiskView {
+    let disk = server.disk();
     DiskView {
         term: disk.durable.term,
         voted_for: disk.durable.voted_for,
         last_index: disk.durable.log.last_index(),
         waiting: count(disk.steps()),
         write_us_max: disk.latency_us_max(),
+        lost_write: disk.lost_write && server.volatile().is_none(),
     }
 }
 

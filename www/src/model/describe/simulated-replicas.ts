@@ -217,7 +217,7 @@ function storesOf(
 }
 
 function diskOf(view: View, replica: ReplicaView, details: DetailCache): Disk {
-  const { stored, lostWrite } = details.disk(view, replica);
+  const stored = details.replica(view, replica.id).disk;
   // A flawed replica may have a term or a vote that it never writes.
   const isWritten = stored.term === replica.term && stored.voted_for === replica.voted_for;
   const isBehind = replica.role === "follower" && replica.durable_index < replica.log.last_index;
@@ -226,7 +226,7 @@ function diskOf(view: View, replica: ReplicaView, details: DetailCache): Disk {
     term: stored.term,
     votedFor: nameOf(stored.voted_for),
     slowUs: stored.write_us_max >= SLOW_US ? stored.write_us_max : undefined,
-    write: replica.status !== "crashed" ? write : lostWrite ? "lost" : undefined,
+    write: replica.status !== "crashed" ? write : stored.lost_write ? "lost" : undefined,
     holdsReply: isBehind && stored.waiting > 0 && !hasBug(view),
   };
 }

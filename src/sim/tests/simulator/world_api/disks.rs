@@ -37,6 +37,27 @@ fn a_crash_during_a_write_loses_the_write_and_all_that_waited_for_it() {
 }
 
 #[test]
+fn a_crashed_replicas_disk_shows_whether_a_write_was_lost() {
+    let is_lost = |world: &World| world.replica_detail(R1, 0).unwrap().disk.lost_write;
+    for (write, timeouts, expected) in [
+        (UnfinishedWrite::Lost, 0, false),
+        (UnfinishedWrite::Lost, 1, true),
+        (UnfinishedWrite::Torn, 1, true),
+        (UnfinishedWrite::Kept, 1, false),
+        // The second write waits for the first.
+        (UnfinishedWrite::Kept, 2, true),
+    ] {
+        let mut world = World::new(scenario(), 1);
+        (0..timeouts).for_each(|_| time_out(&mut world, R1));
+        let replica = R1.into();
+        world.apply(Action::Crash { replica, write }).unwrap();
+        assert_eq!(is_lost(&world), expected, "{write:?}, {timeouts}");
+        world.apply(Action::Restart { replica }).unwrap();
+        assert!(!is_lost(&world));
+    }
+}
+
+#[test]
 fn a_crash_takes_the_store_and_the_log_brings_it_back() {
     let mut world = led_by_r1();
     world.apply(put("x", "1")).unwrap();

@@ -7,7 +7,6 @@ import type { ReplicaView, Simulation, View } from "../../../../pkg/raftarium.js
 import { withVisibleParts } from "../../../base/text/notation.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
-import { inCopy, playedTo } from "./copies.js";
 import { endingIn } from "./details.js";
 
 /**
@@ -24,8 +23,6 @@ export const TRACKED_MAX = 9;
 const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */
 const WRITES_BACK = 8;
-/** The most events that are replayed for a detail, because a frame waits for it. */
-const REPLAYED_MAX = 10_000;
 /** The number of entries at the end of a log for which the stage fetches full details. */
 const STAGE_ENTRIES = 16;
 /** The number of notices that are searched for the outcome of the user's latest request. */
@@ -119,38 +116,6 @@ export class DetailCache {
             : [],
         ),
     );
-  }
-
-  /** Returns a replica's disk, and whether its crash is known to have lost an unwritten entry. */
-  disk(view: View, { id, status, log }: ReplicaView) {
-    const crash =
-      status !== "crashed"
-        ? undefined
-        : this.#detail(
-            `crash ${id}`,
-            view.events,
-            (world) =>
-              world
-                .journal(ENDING_BACK)
-                .findLast(
-                  ({ what }) =>
-                    "done" in what &&
-                    "crash" in what.done.action &&
-                    what.done.action.crash.replica === id,
-                )?.event,
-          );
-    // No notice reports a write that is lost entirely, so a copy is replayed to just before the crash.
-    const lostWrite =
-      crash !== undefined &&
-      crash <= REPLAYED_MAX &&
-      this.#detail(`write ${id}`, crash, (world) =>
-        inCopy(
-          world.recording(),
-          world.seed,
-          (copy) => playedTo(copy, crash - 1).replica(id, 0).view.log.last_index > log.last_index,
-        ),
-      );
-    return { stored: this.replica(view, id).disk, lostWrite };
   }
 
   /** Returns the result of `derive`, which is called once for each event. */
