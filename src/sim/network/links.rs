@@ -151,6 +151,11 @@ impl Links {
         own.chain([self.client_quality])
     }
 
+    /// Returns the quality of the links between replicas that do not have their own.
+    pub(crate) fn quality(&self) -> LinkQuality {
+        self.quality
+    }
+
     /// Returns all links that are cut.
     pub(crate) fn cuts(&self) -> impl Iterator<Item = LinkEnds> {
         let ids = move || (1..=self.replicas).map(ReplicaId);

@@ -18,7 +18,7 @@ use raftarium_raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, 
 use serde::Serialize;
 
 use super::property::violation::Violation;
-use super::scenario::{Protocol, SnapshotSettings, Timers, Workload};
+use super::scenario::{DiskSettings, LinkQuality, Protocol, SnapshotSettings, Timers, Workload};
 
 /// The state of the world at one moment, without the messages (see [`MessageView`]) and without the details
 /// of each replica (see [`ReplicaDetail`]).
@@ -48,6 +48,10 @@ pub struct View {
     pub timing: Timers,
     /// The current snapshot settings.
     pub snapshots: SnapshotSettings,
+    /// The current quality of all links between replicas that do not have their own.
+    pub network: LinkQuality,
+    /// The disk settings that were last given to all replicas.
+    pub disk: DiskSettings,
     /// The counts of messages and other events since the start.
     pub counters: Counters,
     /// The violation at which the world stopped, if any.

@@ -39,6 +39,8 @@ impl World {
             protocol: self.protocol,
             timing: self.timers,
             snapshots: self.snapshots,
+            network: self.network.links.quality(),
+            disk: self.disk,
             counters: self.counters(),
             violation: self.violation().cloned(),
             broken: self.broken().to_vec(),

@@ -43,6 +43,9 @@ impl World {
             (Action::Format { replica }, _) => self.wipe(replica.id()),
             (_, Some(replica)) => self.step_server(replica.id(), ServerInput::Act(action)),
             (_, None) => {
+                if let Action::SetDisk { disk, .. } = *action {
+                    self.disk = disk;
+                }
                 for id in self.scenario.all_replicas() {
                     self.step_server(id, ServerInput::Act(action));
                 }

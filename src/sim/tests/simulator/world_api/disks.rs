@@ -3,7 +3,7 @@
 use raftarium_raft::kv::Answer;
 use raftarium_raft::{LogIndex, Term};
 use raftarium_sim::World;
-use raftarium_sim::action::Action;
+use raftarium_sim::action::{Action, UnfinishedWrite};
 use raftarium_sim::notice::TraceEvent;
 use raftarium_sim::scenario::{DiskSettings, Latency};
 use raftarium_sim::view::{MessageKind, RoleKind, Status};
@@ -84,6 +84,24 @@ fn a_paused_replica_ends_its_write_but_says_nothing_until_it_runs_on() {
     assert_eq!(world.messages().count(), 0);
     world.apply(Action::Resume { replica: R1.into() }).unwrap();
     assert_eq!(in_flight(&world, MessageKind::RequestVote).len(), 2);
+}
+
+#[test]
+fn the_view_shows_the_settings_of_all_disks_and_of_the_network() {
+    let mut world = World::new(scenario(), 1);
+    let latency = Latency::Fixed { us: 777 };
+    let disk = DiskSettings {
+        write_latency: latency,
+    };
+    for (replica, expected) in [(Some(R2), scenario().disk), (None, disk)] {
+        world.apply(Action::SetDisk { replica, disk }).unwrap();
+        assert_eq!(world.view().disk, expected);
+    }
+    let mut quality = scenario().network;
+    assert_eq!(world.view().network, quality);
+    quality.latency = latency;
+    world.apply(Action::SetNetwork { quality }).unwrap();
+    assert_eq!(world.view().network, quality);
 }
 
 #[test]

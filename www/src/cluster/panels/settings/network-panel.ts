@@ -2,12 +2,12 @@
 
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
-import type { Latency, LinkQuality } from "../../../../pkg/raftarium.js";
+import type { Latency, LinkQuality, View } from "../../../../pkg/raftarium.js";
 import { say } from "../../../base/text/say.js";
 import type { DelayRange } from "../../../base/text/timing.js";
+import type { DeepRequired } from "../../../base/wasm/load.js";
 import { match } from "../../../base/wasm/match.js";
 import { percentOf, ratioOf } from "../../../base/wasm/ratio.js";
-import { networkAndDisk } from "../../../model/core/settings.js";
 import { numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
@@ -27,7 +27,7 @@ export class RaftNetworkPanel extends Part {
     if (!run || !frame) {
       return nothing;
     }
-    const { quality, disk } = networkAndDisk(run, frame.view.now_us);
+    const { network: quality, disk } = frame.view as DeepRequired<View>;
     const setQuality = (change: Partial<LinkQuality>) => {
       this.controller.attempt({ set_network: { quality: { ...quality, ...change } } });
       this.requestUpdate();

@@ -8,7 +8,7 @@ import type { Flaw, Scenario, Timing } from "../../../../pkg/raftarium.js";
 import { flawTitle } from "../../../base/text/flaws.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { COMMANDS } from "../../../model/core/commands.js";
-import { delaysAt } from "../../../model/core/settings.js";
+import { delaysOf } from "../../../model/core/settings.js";
 import { commandButton } from "../../ui/command-button.js";
 import { choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
@@ -107,7 +107,7 @@ export class RaftStartPanel extends Part {
           set({ flaw: name === "" ? undefined : (name as Flaw) }),
         )}
       </div>
-      ${timingNote(timing, delaysAt(run, 0))}
+      ${timingNote(timing, delaysOf(run, run.scenario))}
       </details>
       <p class="buttons">
         <button class="primary" ?disabled=${this.draft === undefined} @click=${() => this.#start(wanted)}>

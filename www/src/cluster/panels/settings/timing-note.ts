@@ -3,7 +3,7 @@ import { html } from "lit";
 import type { Timing } from "../../../../pkg/raftarium.js";
 import type { Delays } from "../../../base/text/timing.js";
 import { timingWarning } from "../../../base/text/timing.js";
-import { delaysAt } from "../../../model/core/settings.js";
+import { delaysOf } from "../../../model/core/settings.js";
 import type { State } from "../../../model/core/state.js";
 
 /**
@@ -19,6 +19,6 @@ export function shownTimingNote({ run, frame }: State) {
   return (
     run &&
     frame &&
-    timingNote({ ...run.scenario.timing, ...frame.view.timing }, delaysAt(run, frame.view.now_us))
+    timingNote({ ...run.scenario.timing, ...frame.view.timing }, delaysOf(run, frame.view))
   );
 }

@@ -8,7 +8,7 @@ import type {
   Timers,
 } from "../../../../pkg/raftarium.js";
 import type { Delays } from "../../../base/text/timing.js";
-import { delaysAt } from "../../../model/core/settings.js";
+import { delaysOf } from "../../../model/core/settings.js";
 import type { RunningWorld } from "../../../model/core/world/running-world.js";
 
 export const SIDES = [0, 1] as const;
@@ -97,17 +97,17 @@ export const READY_MADE: Record<keyof typeof words.questions, Plan> = {
 
 export function ownOf(run: RunningWorld): Own | undefined {
   return run.look((world) => {
-    const { timing, protocol, now_us } = world.view();
+    const view = world.view();
     const recording = world.recording();
     const actions = [...run.scenario.actions, ...(recording.interventions ?? [])];
     const lastUs = actions.reduce((last, { at_us }) => Math.max(last, at_us), 0);
     return {
       recording,
-      tuning: paper(timing, protocol),
+      tuning: paper(view.timing, view.protocol),
       seconds: Math.min(Math.ceil(lastUs / 1e6) + 2, SECONDS_MAX),
       replicas: run.scenario.replicas,
       tickUs: run.scenario.timing.tick_us,
-      delays: delaysAt(run, now_us),
+      delays: delaysOf(run, view),
     };
   });
 }
