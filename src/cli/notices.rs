@@ -18,9 +18,6 @@ pub(super) struct Explained<'a> {
     /// The reason why the action was refused, if it was.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
-    /// The violation in words, if the notice is about one.
-    #[serde(skip)]
-    violation: Option<String>,
 }
 
 impl<'a> Explained<'a> {
@@ -36,21 +33,12 @@ impl<'a> Explained<'a> {
             notice,
             action: action.map(text::action),
             reason: refusal.as_ref().map(ToString::to_string),
-            violation: match &notice.what {
-                TraceEvent::Violated { violation } => {
-                    Some(text::violated(violation, &world.describe(violation)))
-                }
-                _ => None,
-            },
         }
     }
 
     /// Returns the notice in words, or `None` for routine events such as a lost message.
     pub(super) fn line(&self) -> Option<String> {
-        let line = self
-            .violation
-            .clone()
-            .or_else(|| text::event(&self.notice.what))?;
+        let line = text::event(&self.notice.what)?;
         Some(match &self.reason {
             Some(reason) => format!("{line} ({reason})"),
             None => line,

@@ -20,7 +20,5 @@ pub use crate::figure::words as figure;
 pub use decisions::decision;
 pub use interventions::action;
 pub(crate) use notices::decimal_seconds;
-#[doc(hidden)]
-pub use notices::violated;
 pub use notices::{event, seconds};
 pub(crate) use requests::{answered, request};

@@ -96,7 +96,7 @@ pub fn event(what: &TraceEvent) -> Option<String> {
             sentence!(skipped, action = interventions::action(action))
         }
         TraceEvent::Stuck { why, .. } => sentence!(stuck, why),
-        TraceEvent::Violated { violation } => violated(violation, &violation.to_string()).to_text(),
+        TraceEvent::Violated { violation } => violated(violation).to_text(),
         TraceEvent::Committed { .. } | TraceEvent::MessageLost { .. } => return None,
     };
     Some(text.english())
@@ -190,10 +190,10 @@ pub(crate) fn decimal_seconds(us: u64) -> String {
     format!("{}.{:06}", us / 1_000_000, us % 1_000_000)
 }
 
-/// Returns the announcement of a violation: its `description`, and then the property that must hold.
-pub fn violated(violation: &Violation, description: &str) -> String {
+/// Returns the announcement of a violation: its description, and then the property that must hold.
+fn violated(violation: &Violation) -> String {
     let statement = violation.property().statement;
-    let violated = sentence!(violated, violation = description).english();
+    let violated = sentence!(violated, violation).english();
     format!("{violated}\n{:14}{statement}", "")
 }
 

@@ -34,7 +34,6 @@ mod lesson;
 mod link;
 mod lists;
 mod logs;
-mod rules;
 mod sheet;
 mod simulation;
 mod texts;
@@ -50,10 +49,8 @@ pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_l
 pub use link::{is_link, link_of, open_link};
 pub use lists::{
     FlawStory, ShippedScenario, ShippedTitle, flawed_scenarios, flaws, message_kinds,
-    shipped_scenarios, shipped_titles,
+    shipped_scenarios, shipped_titles, variants,
 };
-#[doc(hidden)]
-pub use rules::{RuleStory, variants};
 pub use sheet::{CheckedTask, check_code, join_codes, seed_of_number};
 pub use simulation::{Due, MessageField, Simulation};
 #[doc(hidden)]

@@ -7,8 +7,9 @@ use wasm_bindgen::prelude::*;
 use super::error::scenario_error;
 use super::values::give;
 use crate::flaw::Flaw;
-use crate::sim::scenario::{self, Scenario, Shipped};
-use crate::sim::view::MessageKind;
+use crate::raft::variant::Variant;
+use crate::sim::scenario::{self, Rule, RuleName, Scenario, Shipped};
+use crate::sim::view::{MessageKind, RuleView};
 
 /// The menu entry of a shipped scenario.
 #[derive(Serialize, Tsify)]
@@ -94,6 +95,15 @@ pub fn flaws() -> Result<Vec<Ts<FlawStory>>, JsValue> {
                 source: name.source(),
             })
         })
+        .collect()
+}
+
+/// The variants of the protocol that a new cluster can have.
+#[wasm_bindgen]
+pub fn variants() -> Result<Vec<Ts<RuleView>>, JsValue> {
+    Variant::all()
+        .filter(|variant| variant.is_offered())
+        .map(|variant| give(&Rule::new(RuleName::Variant(variant), None).into()))
         .collect()
 }
 

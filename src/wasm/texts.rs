@@ -7,7 +7,7 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::simulation::Simulation;
-use super::values::{give, give_text, replica_id, take, take_action};
+use super::values::{give, give_text, take, take_action};
 use crate::flaw::Flaw;
 use crate::sim::Tracing;
 use crate::sim::action::Action;
@@ -16,7 +16,7 @@ use crate::sim::scenario::RuleName;
 use crate::sim::violation::Violation;
 use crate::sim::why::Explanation;
 
-/// The texts of a `FlawStory` or a `RuleStory`.
+/// The description of a flaw or a variant.
 #[derive(Serialize, Tsify)]
 pub struct RuleTexts {
     title: Text,
@@ -36,16 +36,14 @@ pub fn rule_texts(name: &str) -> Result<Option<Ts<RuleTexts>>, JsValue> {
     texts.as_ref().map(give).transpose()
 }
 
-/// Describes a violation for the page. `first_vote` is the field that a view may add to the violation.
+/// Describes a violation for the page.
 /// @internal
 #[wasm_bindgen(js_name = harmOf)]
 pub fn harm_of(
     #[wasm_bindgen(unchecked_param_type = "Violation")] violation: &JsValue,
-    first_vote: Option<f64>,
 ) -> Result<Ts<HarmReport>, JsValue> {
     let violation: Violation = take(violation, "violation", Action::JSON_BYTES_MAX)?;
-    let first_vote = first_vote.map(replica_id).transpose()?;
-    give(&violation.harm(first_vote, &Party::name_on_page))
+    give(&violation.harm(&Party::name_on_page))
 }
 
 #[wasm_bindgen]

@@ -204,11 +204,7 @@ impl Simulation {
         let happening = graph
             .get(id)
             .ok_or_else(|| argument("id", "there is no such event"))?;
-        let object = give(happening)?;
-        if let What::Noted(event) = &happening.what {
-            self.add_to_event(event, object.js_value(), &["what", "noted"])?;
-        }
-        Ok(object)
+        give(happening)
     }
 
     /// Returns the ids of a happening's chain of causes: the happening itself, its main cause, that one's

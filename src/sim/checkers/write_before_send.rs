@@ -16,11 +16,13 @@ pub(super) fn on_send(message: &Message, disk: &Durable) -> Result<(), Violation
     let Some(lacks) = lacking(message, disk) else {
         return Ok(());
     };
+    let is_vote = lacks == Lacking::Vote && matches!(message.body, Body::Vote { .. });
     Err(Violation::WriteBeforeSend {
         replica: message.from,
         to: message.to,
         term: message.term,
         lacks,
+        first_vote: if is_vote { disk.voted_for } else { None },
     })
 }
 
@@ -92,6 +94,7 @@ mod tests {
             to: R2,
             term: Term(2),
             lacks,
+            first_vote: None,
         })
     }
 
@@ -185,7 +188,6 @@ mod tests {
     #[test]
     fn what_is_not_on_the_disk_may_not() {
         for (body, lacks) in [
-            (granted(), Lacking::Vote),
             (request(VotePurpose::Election), Lacking::Vote),
             (request(VotePurpose::Transfer), Lacking::Vote),
             (append(3), Lacking::Entries),
@@ -202,6 +204,24 @@ mod tests {
             on_send(&say(install(1)), &bare),
             convicted(Lacking::Snapshot)
         );
+    }
+
+    #[test]
+    fn a_vote_that_is_not_on_the_disk_names_the_one_that_is() {
+        for first_vote in [None, Some(R3)] {
+            let disk = Durable {
+                voted_for: first_vote,
+                ..disk()
+            };
+            let expected = Violation::WriteBeforeSend {
+                replica: R1,
+                to: R2,
+                term: Term(2),
+                lacks: Lacking::Vote,
+                first_vote,
+            };
+            assert_eq!(on_send(&say(granted()), &disk), Err(expected));
+        }
     }
 
     #[test]

@@ -70,9 +70,8 @@ impl HarmReport {
 }
 
 impl Violation {
-    /// Describes the violation. The text is a clause. `first_vote` is the result of `World::first_vote`.
-    #[doc(hidden)]
-    pub fn harm(&self, first_vote: Option<ReplicaId>, names: Names) -> HarmReport {
+    /// Describes the violation. The text is a clause.
+    pub fn harm(&self, names: Names) -> HarmReport {
         use HarmKind::{
             AppliedTwice, Broken, CommittedLost, Disagree, EntryLost, NoMajority, NotOnDisk,
             StaleRead, TwoLeaders,
@@ -107,11 +106,11 @@ impl Violation {
             | Self::IndexOrder { replica, .. } => (Broken, &[replica], None),
             _ => (Broken, &[], None),
         };
-        HarmReport::new(kind, self.clause(first_vote, names), replicas, index)
+        HarmReport::new(kind, self.clause(names), replicas, index)
     }
 
     #[expect(clippy::too_many_lines, reason = "one arm for each property")]
-    fn clause(&self, first_vote: Option<ReplicaId>, names: Names) -> Text {
+    fn clause(&self, names: Names) -> Text {
         let name = |party: Party| party.name(names);
         // Like `sentence!`, but the arguments in brackets are replicas, which get their names.
         macro_rules! named {
@@ -221,6 +220,7 @@ impl Violation {
                 to,
                 term,
                 lacks,
+                first_vote,
             } => match first_vote {
                 Some(first) => named!(second_vote, [replica, first, to], term),
                 None => named!(write_before_send, [replica, to], term, lacks = lacks.text()),

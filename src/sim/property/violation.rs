@@ -170,6 +170,9 @@ pub enum Violation {
         term: Term,
         /// The state that the message depends on and that is missing from the sender's disk.
         lacks: Lacking,
+        /// The candidate whose vote is on the disk instead, if the message is a second vote in its term.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        first_vote: Option<ReplicaId>,
     },
     /// Breaks [`property::NO_PHANTOM_WRITES`].
     NoPhantomWrites {
@@ -216,7 +219,7 @@ impl Violation {
     /// Describes the violation in a clause, for translation.
     #[doc(hidden)]
     pub fn text(&self) -> Text {
-        self.harm(None, &|_| None).text
+        self.harm(&|_| None).text
     }
 }
 

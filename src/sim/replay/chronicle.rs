@@ -463,7 +463,8 @@ fn weight(notice: &Notice) -> usize {
     let said = match &notice.what {
         TraceEvent::Done { action } | TraceEvent::Skipped { action } => said(action),
         TraceEvent::GaveUp { operation, .. } => operation.weight(),
-        TraceEvent::Stuck { why, .. } => why.len(),
+        // The parts of `text` take about twice as much as its English.
+        TraceEvent::Stuck { why, .. } => 3 * why.len(),
         _ => 0,
     };
     NOTICE_BYTES + said

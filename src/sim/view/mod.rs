@@ -18,7 +18,9 @@ use raftarium_raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, 
 use serde::Serialize;
 
 use super::property::violation::Violation;
-use super::scenario::{DiskSettings, LinkQuality, Protocol, SnapshotSettings, Timers, Workload};
+use super::scenario::{
+    DiskSettings, LinkQuality, Protocol, Rule, SnapshotSettings, Timers, Workload,
+};
 
 /// The state of the world at one moment, without the messages (see [`MessageView`]) and without the details
 /// of each replica (see [`ReplicaDetail`]).
@@ -62,6 +64,22 @@ pub struct View {
     pub flaws: Vec<Flaw>,
     /// The rules that were broken on purpose and have since been restored. Their damage may remain.
     pub mended_flaws: Vec<Flaw>,
+    /// The changed rules that `flaws` can't list: variants, and flaws of one replica.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(target_family = "wasm", tsify(optional))]
+    pub rules: Vec<RuleView>,
+}
+
+/// A changed rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct RuleView {
+    /// The rule's name, as a scenario spells it.
+    pub name: &'static str,
+    /// True if the change breaks Raft.
+    pub is_bug: bool,
+    /// The only replica that follows the rule, unless all do.
+    pub replica: Option<ReplicaId>,
 }
 
 /// The state of one replica at one moment.
@@ -250,6 +268,9 @@ pub struct LogView {
     pub commands: Option<Vec<String>>,
     /// The index of the last entry.
     pub last_index: LogIndex,
+    /// The term of the last entry, if a snapshot has replaced the whole log.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub snapshot_term: Option<Term>,
 }
 
 /// The state of one client at one moment.
@@ -503,6 +524,16 @@ pub struct PairView {
     pub key: String,
     /// The key's value.
     pub value: String,
+}
+
+impl From<Rule> for RuleView {
+    fn from(Rule { name, replica }: Rule) -> Self {
+        Self {
+            name: name.name(),
+            is_bug: name.is_bug(),
+            replica,
+        }
+    }
 }
 
 impl EntryView {

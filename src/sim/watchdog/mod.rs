@@ -56,7 +56,7 @@ const LOOKS: u64 = 4;
 /// The minimum time between two inspections, in microseconds.
 const LOOK_US_MIN: u64 = 1_000;
 
-/// The fields of a `TraceEvent::Stuck`, with an explanation that can still be translated.
+/// Progress that is overdue, and the reason. It becomes a `TraceEvent::Stuck`.
 pub(super) struct Report {
     pub(super) what: Stuck,
     pub(super) since_us: u64,

@@ -95,9 +95,9 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
     let at = seconds(notice.at_us);
     let why = match &notice.what {
         TraceEvent::Violated { violation } => violated(world, violation, &at),
-        TraceEvent::Stuck { why, .. } => {
+        TraceEvent::Stuck { text, .. } => {
             // The report is in the present tense, but the cluster may have recovered since.
-            let report = timeline.report_text(why);
+            let report = text.clone();
             let answer = if notice.event < world.events() {
                 sentence!(was_stuck, at, report)
             } else {
@@ -186,7 +186,7 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
 /// Explains which property was broken, and what is to blame.
 fn violated(world: &World, violation: &Violation, at: &str) -> Explanation {
     let property = violation.property();
-    let reason = world.violation_text(violation);
+    let reason = violation.text();
     let what = if world.broken().contains(violation) {
         sentence!(property_broken, at, reason)
     } else {

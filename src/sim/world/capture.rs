@@ -10,13 +10,14 @@ use super::refused::Refused;
 use crate::client::Client;
 use crate::network::links::LinkEnds;
 use crate::network::packet::{self, Fate, Packet};
+use crate::scenario::RuleName;
 use crate::scenario::action::MessageId;
 use crate::server::{Server, role_kind};
 use crate::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LogView, MemberKind, MembershipView, MessageDetail, MessageView,
-    PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind, SessionView,
-    StoryMoment, TimerTicks, TimerView, View, short,
+    PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind, RuleView,
+    SessionView, StoryMoment, TimerTicks, TimerView, View, short,
 };
 
 /// The maximum number of entries from the end of a log that a view includes.
@@ -46,6 +47,10 @@ impl World {
             broken: self.broken().to_vec(),
             flaws: self.flaws().broken().collect(),
             mended_flaws: self.flaws().mended().collect(),
+            rules: (self.rules().shown())
+                .filter(|rule| matches!(rule.name, RuleName::Variant(_)) || rule.replica.is_some())
+                .map(RuleView::from)
+                .collect(),
         }
     }
 
@@ -270,6 +275,7 @@ fn timer_view(server: &Server) -> Option<TimerView> {
 fn log_view(log: &Log) -> LogView {
     let last_index = log.last_index();
     let first_index = first_of_last(log, LOG_VIEW_MAX);
+    let is_replaced = first_index > last_index && last_index > LogIndex(0);
     LogView {
         first_index,
         terms: log
@@ -278,6 +284,7 @@ fn log_view(log: &Log) -> LogView {
             .collect(),
         commands: None,
         last_index,
+        snapshot_term: is_replaced.then(|| log.last().term),
     }
 }
 

@@ -1,6 +1,6 @@
 //! A side-by-side view of all logs: where they differ, and the contents of a range of indexes.
 
-use raftarium_raft::{Log, LogIndex, Payload, ReplicaId, Term};
+use raftarium_raft::{Log, LogIndex, Payload, ReplicaId};
 
 use super::World;
 use super::capture::known;
@@ -50,12 +50,6 @@ impl World {
             differ,
             runs: runs(log),
         }
-    }
-
-    /// Returns the term of the last entry in a replica's log, even if a snapshot has replaced that entry.
-    #[doc(hidden)]
-    pub fn last_term(&self, id: ReplicaId) -> Result<Term, Refused> {
-        Ok(known(self, id)?.log().last().term)
     }
 
     /// Returns a view of the world that also includes the commands in each log

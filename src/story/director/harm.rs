@@ -24,9 +24,7 @@ pub(super) fn note_stale_read(director: &mut Director, replica: ReplicaId, index
 /// Records the violation of any other safety property.
 pub(super) fn note_violation(director: &mut Director, violation: &Violation) {
     let cluster = &director.cluster;
-    // If the violation is a second vote, its report also names the first.
-    let first_vote = cluster.world.first_vote(violation);
-    let mut harm = violation.harm(first_vote, &|party| Some(name_of(director, party)));
+    let mut harm = violation.harm(&|party| Some(name_of(director, party)));
     harm.text = sentence_about(cluster, violation, &harm.text);
 
     // A request that was applied twice names no replica, so the sign goes to those that have applied it.

@@ -1,6 +1,6 @@
 /** Describes the flaws, which are rules of Raft that are broken on purpose. */
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
-import type { Flaw, RuleStory, RuleTexts, View } from "../../../pkg/raftarium.js";
+import type { Flaw, RuleTexts, RuleView, View } from "../../../pkg/raftarium.js";
 import { ruleTexts } from "../wasm/load.js";
 import { furtherBugs } from "../wasm/rules.js";
 import { replicaName, withoutStop } from "./names.js";
@@ -48,7 +48,7 @@ export function flawText(flaw: Flaw): string {
 }
 
 /** Returns the label of a variant, or of one replica's flaw. */
-export function ruleText({ name, is_bug, replica: id }: RuleStory): string {
+export function ruleText({ name, is_bug, replica: id }: RuleView): string {
   const rule = asClause(ruleDescription(name).title);
   if (id === undefined) {
     return is_bug ? say(words.flaw_text, { flaw: rule }) : say(words.variant_text, { rule });

@@ -1,11 +1,11 @@
 /** Questions about a run's changed rules. `view.flaws` lists only the flaws of all replicas. */
-import type { RuleStory, View } from "../../../pkg/raftarium.js";
+import type { RuleView, View } from "../../../pkg/raftarium.js";
 
 /** The further rules of a scenario or a view. Both omit the field if there are none. */
-export type Rules = readonly (string | Pick<RuleStory, "name" | "replica">)[] | undefined;
+export type Rules = readonly (string | Pick<RuleView, "name" | "replica">)[] | undefined;
 
 /** Returns the bugs that are variants, or that only one replica has. */
-export function furtherBugs({ rules }: View): RuleStory[] {
+export function furtherBugs({ rules }: View): RuleView[] {
   return rules?.filter(({ is_bug }) => is_bug) ?? [];
 }
 

@@ -9,7 +9,6 @@ import type {
   Endpoint,
   LossCause,
   Notice,
-  Text,
   TraceEvent,
 } from "../../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
@@ -136,7 +135,7 @@ const NOTICES: Cases<TraceEvent, string> = {
   stale_read: (read) =>
     joined("sentences", [staleReadText(read), sentence(match(read.voided_by, VOIDED))]),
   // `src/wasm/rules.rs` adds the field `text`.
-  stuck: (stuck) => ("text" in stuck ? worded(stuck.text as Text) : stuck.why),
+  stuck: ({ text }) => worded(text),
   violated: ({ violation }) => violationText(violation),
 };
 

@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import controls from "../../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../../src/text/en/flaws.json" with { type: "json" };
-import type { Flaw, RuleStory, View } from "../../../../pkg/raftarium.js";
+import type { Flaw, RuleView, View } from "../../../../pkg/raftarium.js";
 import { bugsAmong, ruleDescription } from "../../../base/text/flaws.js";
 import { remarked, replicaNames } from "../../../base/text/names.js";
 import { joined, say, worded } from "../../../base/text/say.js";
@@ -82,7 +82,7 @@ export class RaftFlaws extends Part {
     `,
   ];
 
-  #variants: RuleStory[] | undefined;
+  #variants: RuleView[] | undefined;
 
   override render() {
     const view = this.controller.state.frame?.view;
@@ -135,7 +135,7 @@ export class RaftFlaws extends Part {
     </div>`;
   }
 
-  #variantSwitch({ name, is_bug }: RuleStory, view: View) {
+  #variantSwitch({ name, is_bug }: RuleView, view: View) {
     const isOn = view.rules?.some((rule) => rule.name === name) ?? false;
     return html`<div class="flaw ${is_bug ? "" : "correct"}">
       <label>
