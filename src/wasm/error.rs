@@ -10,7 +10,6 @@ use wasm_bindgen::prelude::*;
 use super::values::give_text;
 use crate::sim::scenario::ScenarioError;
 use crate::sim::{Refused, ReplayError, TimelineError};
-use raftarium::link::LinkError;
 
 /// The kind of a failed call's error. A call that fails throws an `Error` with this code, and changes
 /// nothing.
@@ -55,16 +54,6 @@ pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Scenario, "scenario", error)
 }
 
-/// Like [`scenario_error`], for a source that may be a link.
-pub(super) fn source_error(source: &str, error: ScenarioError) -> JsValue {
-    // `ScenarioError` is frozen, and keeps only the English of its cause.
-    let cause = LinkError::of(source).filter(|cause| cause.to_string() == error.fault);
-    match cause {
-        Some(cause) => with_text(scenario_error(error), &cause.text()),
-        None => scenario_error(error),
-    }
-}
-
 /// Adds the internal field `text` to an error: its reason, for the page to translate.
 pub(super) fn with_text(error: JsValue, text: &Text) -> JsValue {
     // If this fails, the page shows the English message.
@@ -96,7 +85,11 @@ fn input_error(code: SimulationErrorCode, whole: &str, mut error: ScenarioError)
         error = error.within(whole);
     }
     let message = error.to_string();
-    throw(code, Some(error.path), message)
+    let thrown = throw(code, Some(error.path), message);
+    match error.cause {
+        Some(cause) => with_text(thrown, &cause),
+        None => thrown,
+    }
 }
 
 pub(super) fn refused(refused: impl Into<TimelineError>) -> JsValue {

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use raftarium_sentence::Text;
+
 /// An error in a scenario or an action, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError {
@@ -12,6 +14,8 @@ pub struct ScenarioError {
     pub fault: String,
     /// The position in the text at which parsing failed, if this is a parse error.
     pub place: Option<Place>,
+    /// The error that caused this one, if its message can be translated. `fault` is then its English.
+    pub cause: Option<Box<Text>>,
 }
 
 /// A line and a column in a text.
@@ -35,18 +39,27 @@ impl Place {
 }
 
 impl ScenarioError {
-    #[doc(hidden)]
+    /// Creates an error whose message stays English, so that people can search for it.
     pub fn new(path: impl Into<String>, fault: impl Into<String>) -> Self {
         Self {
             path: path.into(),
             fault: fault.into(),
             place: None,
+            cause: None,
+        }
+    }
+
+    /// Creates an error with the message of its cause.
+    pub fn caused_by(path: &str, cause: Text) -> Self {
+        let error = Self::new(path, cause.english());
+        Self {
+            cause: Some(cause.into()),
+            ..error
         }
     }
 
     /// Prefixes the error's path with the enclosing field `outer`.
     #[must_use]
-    #[doc(hidden)]
     pub fn within(mut self, outer: impl fmt::Display) -> Self {
         self.path = if self.path.is_empty() {
             outer.to_string()

@@ -92,8 +92,8 @@ impl ReadError {
         let place = at.map(|at| Place::of(text, at));
         ScenarioError {
             path: plain::echo(&error.path),
-            fault: error.fault,
             place,
+            ..error
         }
     }
 }
