@@ -21,8 +21,8 @@ pub(super) struct Options {
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     for flaw in Flaw::all() {
-        let (name, effect) = (flaw.name(), flaw.story());
-        let (source, caught_by) = (flaw.source(), flaw.caught_by());
+        let (name, effect) = (flaw.name(), flaw.effect().english());
+        let (source, caught_by) = (flaw.source().english(), flaw.caught_by());
         if options.json {
             let value = serde_json::json!({
                 "name": name, "story": effect, "source": source, "caught_by": caught_by,
@@ -37,7 +37,8 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         }
     }
     for rule in variants().filter(|_| options.rules) {
-        let (name, effect, source) = (rule.name(), rule.story(), rule.source());
+        let (name, effect) = (rule.name(), rule.description().english());
+        let source = rule.source().english();
         if options.json {
             let value = serde_json::json!({
                 "name": name, "story": effect, "source": source, "is_bug": rule.is_bug(),

@@ -7,7 +7,7 @@
 use raftarium_sentence::{Template, Text, template};
 use serde::{Deserialize, Serialize};
 
-use crate::source;
+use crate::source::{self, Source};
 use crate::variant::{Variant, VariantKind};
 
 include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
@@ -18,8 +18,18 @@ struct Known {
     name: &'static str,
     title: Template,
     effect: Template,
-    source: &'static str,
+    source: Source,
     caught_by: &'static [&'static str],
+}
+
+/// Makes a [`Source`] from a list of places, or from the name of a constant in [`mod@source`].
+macro_rules! source {
+    ($places:literal) => {
+        Source::Places($places)
+    };
+    ($name:ident) => {
+        source::$name
+    };
 }
 
 /// Defines the [`Flaw`] enum, and the [`Known`] description of each flaw. The title and the effect are keys of
@@ -29,7 +39,7 @@ macro_rules! flaws {
         $flaw:ident = $name:literal {
             title: $title:ident,
             effect: $effect:ident,
-            source: $source:expr,
+            source: $source:tt,
             caught_by: [$($property:literal),* $(,)?],
         }
     )*) => {
@@ -52,7 +62,7 @@ macro_rules! flaws {
                 name: $name,
                 title: template!($title),
                 effect: template!($effect),
-                source: $source,
+                source: source!($source),
                 caught_by: &[$($property),*],
             },
         )*];
@@ -174,7 +184,7 @@ flaws! {
     ChangesTooEarly = "changes-too-early" {
         title: changes_too_early,
         effect: changes_too_early_effect,
-        source: source::MAILING_LIST.as_str(),
+        source: MAILING_LIST,
         caught_by: [
             "election-safety",
             "committed-on-quorum",
@@ -228,7 +238,7 @@ flaws! {
     SendsBeforeWrite = "sends-before-write" {
         title: sends_before_write,
         effect: sends_before_write_effect,
-        source: source::STABLE_STORAGE.as_str(),
+        source: STABLE_STORAGE,
         caught_by: ["write-before-send"],
     }
     SnapshotDropsTail = "snapshot-drops-tail" {
@@ -338,36 +348,24 @@ impl Flaw {
     }
 
     /// Returns one short sentence that says what goes wrong.
-    pub fn title(self) -> &'static str {
-        self.known().title.as_str()
+    pub fn title(self) -> Text {
+        self.known().title.into()
     }
 
     /// Returns a description of the broken rule and its consequences.
-    pub fn story(self) -> &'static str {
-        self.known().effect.as_str()
+    pub fn effect(self) -> Text {
+        self.known().effect.into()
     }
 
     /// Returns the source for the flaw: the section that states the rule, or a report of the bug.
-    pub fn source(self) -> &'static str {
-        self.known().source
+    pub fn source(self) -> Text {
+        self.known().source.text()
     }
 
     /// Returns the names of the properties that the flaw can violate. The check of at least one of them
     /// detects the flaw.
     pub fn caught_by(self) -> &'static [&'static str] {
         self.known().caught_by
-    }
-
-    /// Returns the [title](Self::title) for translation.
-    #[doc(hidden)]
-    pub fn title_text(self) -> Text {
-        self.known().title.into()
-    }
-
-    /// Returns the [effect](Self::story) for translation.
-    #[doc(hidden)]
-    pub fn effect_text(self) -> Text {
-        self.known().effect.into()
     }
 
     fn bit(self) -> u64 {
@@ -501,8 +499,8 @@ mod tests {
         for flaw in Flaw::all() {
             assert_eq!(serde_json::to_value(flaw).unwrap(), flaw.name());
             assert_eq!(Flaw::by_name(flaw.name()), Some(flaw));
-            assert!(flaw.title().ends_with('.'), "{}", flaw.name());
-            assert!(flaw.story().ends_with('.'), "{}", flaw.name());
+            assert!(flaw.title().english().ends_with('.'), "{}", flaw.name());
+            assert!(flaw.effect().english().ends_with('.'), "{}", flaw.name());
             assert!(!flaw.caught_by().is_empty(), "{}", flaw.name());
         }
         assert_eq!(Flaw::by_name("none"), None);

@@ -6,6 +6,8 @@
 
 use raftarium_sentence::{Template, Text, template};
 
+use crate::source::cited;
+
 include!(concat!(env!("OUT_DIR"), "/variants.rs"));
 
 /// The purpose of a variant.
@@ -195,30 +197,18 @@ impl Variant {
     }
 
     /// Returns one short sentence that says what changes.
-    pub fn title(self) -> &'static str {
-        self.description().title.as_str()
-    }
-
-    /// Returns a description of the consequences.
-    pub fn effect(self) -> &'static str {
-        self.description().effect.as_str()
-    }
-
-    /// Returns the section that states the rule.
-    pub fn source(self) -> &'static str {
-        self.description().source
-    }
-
-    /// Returns the [title](Self::title) for translation.
-    #[doc(hidden)]
-    pub fn title_text(self) -> Text {
+    pub fn title(self) -> Text {
         self.description().title.into()
     }
 
-    /// Returns the [effect](Self::effect) for translation.
-    #[doc(hidden)]
-    pub fn effect_text(self) -> Text {
+    /// Returns a description of the consequences.
+    pub fn effect(self) -> Text {
         self.description().effect.into()
+    }
+
+    /// Returns the section that states the rule.
+    pub fn source(self) -> Text {
+        cited(self.description().source)
     }
 
     fn description(self) -> &'static Description {

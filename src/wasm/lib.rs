@@ -48,8 +48,8 @@ pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
 pub use link::{is_link, link_of, open_link};
 pub use lists::{
-    FlawStory, ShippedScenario, ShippedTitle, flawed_scenarios, flaws, message_kinds,
-    shipped_scenarios, shipped_titles, variants,
+    ShippedScenario, ShippedTitle, flawed_scenarios, message_kinds, shipped_scenarios,
+    shipped_titles, variants,
 };
 pub use sheet::{CheckedTask, check_code, join_codes, seed_of_number};
 pub use simulation::{Due, MessageField, Simulation};

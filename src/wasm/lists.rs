@@ -31,19 +31,6 @@ pub struct ShippedScenario {
     pub scenario: Scenario,
 }
 
-/// The description of a rule that is broken on purpose.
-#[derive(Serialize, Tsify)]
-pub struct FlawStory {
-    /// The flaw's name, as a scenario spells it.
-    pub name: Flaw,
-    /// One short sentence that says what goes wrong.
-    pub title: &'static str,
-    /// The rule that is broken, and the consequences.
-    pub story: &'static str,
-    /// The source of the rule, such as a section of the paper.
-    pub source: &'static str,
-}
-
 /// The names and titles of all scenarios that ship with Raftarium, in the order of a menu: first those
 /// without a flaw, then the demonstrations of rules that are broken on purpose.
 #[wasm_bindgen(js_name = shippedTitles)]
@@ -78,21 +65,6 @@ fn give_scenarios(files: &[scenario::Shipped]) -> Result<Vec<Ts<ShippedScenario>
             give(&ShippedScenario {
                 name: shipped.name,
                 scenario,
-            })
-        })
-        .collect()
-}
-
-/// The rules that a scenario can break on purpose.
-#[wasm_bindgen]
-pub fn flaws() -> Result<Vec<Ts<FlawStory>>, JsValue> {
-    Flaw::all()
-        .map(|name| {
-            give(&FlawStory {
-                name,
-                title: name.title(),
-                story: name.story(),
-                source: name.source(),
             })
         })
         .collect()

@@ -1,6 +1,5 @@
-//! Gives the page those texts as keys and arguments that the public exports return in English.
+//! Gives the page the core's sentences, as keys and arguments that it can translate.
 
-use raftarium_raft::source::cited;
 use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -29,9 +28,9 @@ pub struct RuleTexts {
 #[wasm_bindgen(js_name = ruleTexts)]
 pub fn rule_texts(name: &str) -> Result<Option<Ts<RuleTexts>>, JsValue> {
     let texts = RuleName::by_name(name).map(|rule| RuleTexts {
-        title: rule.title_text(),
-        effect: rule.effect_text(),
-        source: cited(rule.source()),
+        title: rule.title(),
+        effect: rule.effect(),
+        source: rule.source(),
     });
     texts.as_ref().map(give).transpose()
 }
@@ -48,7 +47,7 @@ pub fn harm_of(
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Returns the result of `why` for translation.
+    /// Answers a question about the world that is shown; `undefined` if there is no such replica or client.
     /// @internal
     #[doc(hidden)]
     pub fn explain(
@@ -61,11 +60,12 @@ impl Simulation {
         explanation.as_ref().map(give).transpose()
     }
 
-    /// Returns the result of `refusal` for translation.
+    /// Returns the reason why an action would be refused now, or `undefined` if it would be accepted. Does
+    /// not apply the action.
     /// @internal
     #[doc(hidden)]
-    #[wasm_bindgen(js_name = refusalText, unchecked_return_type = "Text | undefined")]
-    pub fn refusal_text(
+    #[wasm_bindgen(unchecked_return_type = "Text | undefined")]
+    pub fn refusal(
         &self,
         #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,
     ) -> Result<JsValue, JsValue> {
@@ -73,12 +73,13 @@ impl Simulation {
         give_text(refused.map(|refused| refused.text()).as_ref())
     }
 
-    /// Returns the result of `whyIdle` for translation.
+    /// Returns the reason why breaking the named rule has no effect with the current protocol settings.
+    /// Returns `undefined` if it can have an effect, or if no flaw has this name.
     /// @internal
     #[doc(hidden)]
     #[wasm_bindgen(js_name = idleText, unchecked_return_type = "Text | undefined")]
     pub fn idle_text(&self, flaw: &str) -> Result<JsValue, JsValue> {
-        let reason = Flaw::by_name(flaw).and_then(|flaw| self.world().idle_reason(flaw));
-        give_text(reason.map(Text::from).as_ref())
+        let reason = Flaw::by_name(flaw).and_then(|flaw| self.world().why_idle(flaw));
+        give_text(reason.as_ref())
     }
 }

@@ -1,4 +1,4 @@
-//! Answers "why?" questions about the world that is shown.
+//! Gives the facts that explanations of the shown world refer to.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
@@ -8,23 +8,10 @@ use super::values::{give, replica_id, take, whole};
 use crate::raft::LogIndex;
 use crate::sim::causality::Trail;
 use crate::sim::scenario::action::Action;
-use crate::sim::why::{Question, Why};
 use crate::sim::{CandidateFetch, StrandedFollower, Tracing};
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Answers a question about the world that is shown; `undefined` if there is no such replica or
-    /// client.
-    pub fn why(
-        &self,
-        #[wasm_bindgen(unchecked_param_type = "Question")] question: &JsValue,
-    ) -> Result<Option<Ts<Why>>, JsValue> {
-        let question: Question = take(question, "question", Action::JSON_BYTES_MAX)?;
-        let traced = self.tracing.as_ref().map(Tracing::graph);
-        let why = self.timeline.why(question, traced);
-        why.as_ref().map(give).transpose()
-    }
-
     /// True if replica `id` has an entry at this index, in its log or its snapshot, and a leader has
     /// committed that entry. Replica `id` need not know that the entry is committed.
     #[wasm_bindgen(js_name = isCommitted)]

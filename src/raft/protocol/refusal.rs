@@ -125,7 +125,6 @@ pub enum Refusal {
 
 impl Refusal {
     /// Returns the reason for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         match *self {
             Self::WrongAddressee { to } => sentence!(wrong_addressee, to),

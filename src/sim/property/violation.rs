@@ -217,7 +217,6 @@ pub enum Violation {
 
 impl Violation {
     /// Describes the violation in a clause, for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         self.harm(&|_| None).text
     }
@@ -242,14 +241,9 @@ pub enum Ratchet {
     Match,
 }
 
-/// Returns a sentence that names the replicas whose disks [have lost](crate::World::forgetful) their data.
-/// The sentence starts with a space. The result is empty if there are no such replicas.
-pub fn disks_fault(forgetful: &[ReplicaId]) -> String {
-    blamed_disks(forgetful).map_or_else(String::new, |blame| format!(" {}", blame.english()))
-}
-
-/// Returns the sentence of [`disks_fault`] for translation.
-pub(crate) fn blamed_disks(forgetful: &[ReplicaId]) -> Option<Text> {
+/// Returns a sentence that names the replicas whose disks [have lost](crate::World::forgetful) their data, or
+/// `None` if there are no such replicas.
+pub fn blamed_disks(forgetful: &[ReplicaId]) -> Option<Text> {
     let (replicas, count) = (Text::list(Join::Items, forgetful), forgetful.len());
     (count > 0).then(|| sentence!(disks_fault, replicas, count))
 }

@@ -145,9 +145,9 @@ fn waits(world: &World, server: &Server, volatile: &Volatile) -> Explanation {
         let leads = replica::why(world, server);
         return Explanation {
             answer: sentence!(waits_handover, id),
-            rule: "thesis §3.10",
             ..leads
-        };
+        }
+        .by("thesis §3.10");
     }
     let (answer, needs) = match replica.leader() {
         Some(leader) if leader == id => (sentence!(waits_room, id), sentence!(must_commit, id)),

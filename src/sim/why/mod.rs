@@ -2,7 +2,7 @@
 //! replicas follow.
 //!
 //! A question is about something that the user can point at: an entry, a message, a replica, a client or a
-//! membership change. The answer is a [`Why`]. It holds a plain sentence with the relevant numbers, the
+//! membership change. The answer is an [`Explanation`]. It holds a plain sentence with the relevant numbers, the
 //! section that states the rule, what would have to happen next, and a [`Trail`] to the event that caused the
 //! current state. From that event, the [event graph](super::causality) leads to earlier causes.
 //!
@@ -30,7 +30,7 @@ use raftarium_raft::kv::ClientId;
 use raftarium_raft::source::cited;
 use raftarium_raft::{CorrectDecision, Decision, LogIndex, ReplicaId};
 use raftarium_sentence::Text;
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
 use super::causality::{CausalGraph, Trail};
 use super::replay::Timeline;
@@ -80,46 +80,27 @@ pub enum Question {
     /// Asks why the cluster has its current leader, or has none.
     Cluster {},
     /// Asks why the last significant event happened, such as an election, a violation or another event that
-    /// the timeline marks with a pin. Only a [timeline](crate::Timeline::why) can answer this question.
+    /// the timeline marks with a pin. Only a [timeline](crate::Timeline::explain) can answer this question.
     Moment {},
 }
 
 /// The answer to a `Question`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Why {
+pub struct Explanation {
     /// A description of the situation, with the relevant numbers.
-    pub answer: String,
+    pub answer: Text,
     /// The sections of the paper or thesis that state the rule. Empty if no rule applies.
-    pub rule: &'static str,
+    pub rule: Text,
     /// The decision that the rule made at the time, or would make now.
+    #[serde(skip)]
     pub decision: Option<Decision>,
     /// The conditions for further progress, one sentence each.
-    pub needs: Vec<String>,
+    pub needs: Vec<Text>,
     /// A description of the deliberately broken rule that led to this situation, if any.
-    pub broken: Option<String>,
+    pub broken: Option<Text>,
     /// A reference to the event that caused this situation, if any, for looking it up in the event graph.
     pub trail: Option<Trail>,
-}
-
-/// A `Why` for translation, with the same fields.
-#[doc(hidden)]
-#[derive(Clone, Debug, Default, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Explanation {
-    answer: Text,
-    #[serde(serialize_with = "serialize_source")]
-    #[cfg_attr(target_family = "wasm", tsify(type = "Text"))]
-    rule: &'static str,
-    #[serde(skip)]
-    decision: Option<Decision>,
-    needs: Vec<Text>,
-    broken: Option<Text>,
-    trail: Option<Trail>,
-}
-
-fn serialize_source<S: Serializer>(source: &str, serializer: S) -> Result<S::Ok, S::Error> {
-    cited(source).serialize(serializer)
 }
 
 impl Explanation {
@@ -127,17 +108,6 @@ impl Explanation {
         Self {
             answer,
             ..Self::default()
-        }
-    }
-
-    fn english(self) -> Why {
-        Why {
-            answer: self.answer.english(),
-            rule: self.rule,
-            decision: self.decision,
-            needs: self.needs.iter().map(Text::english).collect(),
-            broken: self.broken.as_ref().map(Text::english),
-            trail: self.trail,
         }
     }
 
@@ -153,8 +123,8 @@ impl Explanation {
         self
     }
 
-    fn by(mut self, rule: &'static str) -> Self {
-        self.rule = rule;
+    fn by(mut self, places: &str) -> Self {
+        self.rule = cited(places);
         self
     }
 
@@ -182,11 +152,7 @@ impl Explanation {
 impl World {
     /// Answers a question about the world's current state. Returns `None` if the replica or client does not
     /// exist, or for `Question::Moment`, which only a timeline can answer.
-    pub fn why(&self, question: Question) -> Option<Why> {
-        self.explain(question).map(Explanation::english)
-    }
-
-    fn explain(&self, question: Question) -> Option<Explanation> {
+    pub fn explain(&self, question: Question) -> Option<Explanation> {
         match question {
             Question::Entry { replica, index } => {
                 Some(entry::why(self, self.known_server(replica)?, index))
@@ -215,15 +181,9 @@ impl World {
 }
 
 impl Timeline {
-    /// Answers a question about the displayed moment, as [`World::why`] does. Also answers questions about
+    /// Answers a question about the displayed moment, as [`World::explain`] does. Also answers questions about
     /// earlier events. To explain a message that has already arrived or been lost, it needs the event graph
     /// `traced`.
-    pub fn why(&self, question: Question, traced: Option<&CausalGraph>) -> Option<Why> {
-        self.explain(question, traced).map(Explanation::english)
-    }
-
-    /// Returns the answer of [`why`](Self::why) for translation.
-    #[doc(hidden)]
     pub fn explain(&self, question: Question, traced: Option<&CausalGraph>) -> Option<Explanation> {
         let world = self.world();
         match question {

@@ -346,7 +346,7 @@ fn broken_anywhere(world: &World) -> Option<Text> {
                 Some(id) => sentence!(rule_in, name, id),
                 None => name.to_text(),
             };
-            on_purpose(&name, rule.name.source(), rule.name.description_text())
+            on_purpose(&name, &rule.name.source(), rule.name.description())
         });
     let all: Vec<Text> = flaw.into_iter().chain(variants).collect();
     (!all.is_empty()).then(|| Text::list(Join::Sentences, all))

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use raftarium_raft::flaw::{Flaw, Flaws};
-use raftarium_raft::source::cited;
 use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     CommitDecision, CorrectDecision, LogIndex, Position, ReplicaId, VoteDecision,
@@ -39,13 +38,13 @@ pub(super) fn listed(ids: &[ReplicaId], join: Join) -> Text {
 }
 
 /// Names and describes a rule that is broken on purpose.
-pub(super) fn on_purpose(rule: &dyn ToText, source: &str, effect: Text) -> Text {
-    sentence!(on_purpose, rule = rule.to_text(), source = cited(source)).then(effect)
+pub(super) fn on_purpose(rule: &dyn ToText, source: &Text, effect: Text) -> Text {
+    sentence!(on_purpose, rule = rule.to_text(), source).then(effect)
 }
 
 /// Describes a deliberately broken rule, and what the correct rule would have decided.
 pub(super) fn broken(flaw: Flaw, correct: CorrectDecision) -> Text {
-    let rule = on_purpose(&flaw.name(), flaw.source(), flaw.effect_text());
+    let rule = on_purpose(&flaw.name(), &flaw.source(), flaw.effect());
     let decision = match correct {
         CorrectDecision::Commit(CommitDecision::OlderTerm {
             index,

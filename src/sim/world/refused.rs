@@ -85,7 +85,6 @@ pub enum Refused {
 
 impl Refused {
     /// Returns the reason for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         match *self {
             Self::Stopped(_) => sentence!(stopped),

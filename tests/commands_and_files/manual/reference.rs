@@ -222,8 +222,8 @@ fn comments() -> Comments {
     let owned = |(name, text): (&str, &str)| (name.to_owned(), text.to_owned());
     let properties = WATCHED.iter().map(|it| (it.name, it.statement));
     comments.insert("Property", properties.map(owned).collect());
-    let flaws = Flaw::all().map(|it| (it.name(), it.title()));
-    comments.insert("Flaw", flaws.map(owned).collect());
+    let flaws = Flaw::all().map(|it| (it.name().to_owned(), it.title().english()));
+    comments.insert("Flaw", flaws.collect());
     comments.insert(GROUPS, groups());
     comments
 }

@@ -187,14 +187,14 @@ fn look_at(world: &World) {
     for seen in world.view_with_commands().replicas {
         let (replica, index) = (seen.id, seen.log.last_index);
         world.replica_detail(replica, 10).unwrap();
-        world.why(Question::Replica { replica });
-        world.why(Question::Vote { replica });
-        world.why(Question::Read { replica });
-        world.why(Question::Entry { replica, index });
+        world.explain(Question::Replica { replica });
+        world.explain(Question::Vote { replica });
+        world.explain(Question::Read { replica });
+        world.explain(Question::Entry { replica, index });
     }
     for message in world.messages().map(|it| it.id) {
-        world.why(Question::Message { message });
+        world.explain(Question::Message { message });
     }
-    world.why(Question::Change {});
-    world.why(Question::Cluster {});
+    world.explain(Question::Change {});
+    world.explain(Question::Cluster {});
 }

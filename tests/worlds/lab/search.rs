@@ -70,6 +70,7 @@ fn the_search_finds_a_short_run_for_all_flaws_but_three() {
         if !is_findable && !has_every_case {
             continue;
         }
+        let flaw = scenario.flaw.expect("it is a demonstration");
         let order = in_world(scenario);
         let is_short = |find: &Find| find.interventions.len() <= known;
         let report = search(&order, |report| {
@@ -82,7 +83,7 @@ fn the_search_finds_a_short_run_for_all_flaws_but_three() {
         };
         assert!(is_short(&find), "{name}: longer than its demonstration");
         let mut world = replayed(&order, &find);
-        assert_eq!(world.idle_flaw(), None, "{name} has made a difference");
+        assert_eq!(world.why_idle(flaw), None, "{name} has made a difference");
         let last = format!(
             "{:?}",
             world

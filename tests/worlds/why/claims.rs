@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use raftarium::raft::ReplicaId;
 use raftarium::sim::Timeline;
 use raftarium::sim::view::{ReplicaView, RoleKind, Status, View};
-use raftarium::sim::why::{Question, Why};
+use raftarium::sim::why::Question;
 
+use super::english::{AskTimeline, Why};
 use super::{OLD_REPORT, questions};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};

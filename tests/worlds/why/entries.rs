@@ -4,9 +4,10 @@ use raftarium::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 use raftarium::sim::scenario::Shipped;
 use raftarium::sim::view::RoleKind;
 use raftarium::sim::view::Status;
-use raftarium::sim::why::{Question, Why};
+use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
 
+use super::english::{AskWorld, Why};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
 

@@ -7,9 +7,10 @@ use raftarium::sim::action::Action;
 use raftarium::sim::causality::What;
 use raftarium::sim::scenario::{Scenario, demonstrations};
 use raftarium::sim::view::{Endpoint, MessageKind, RoleKind};
-use raftarium::sim::why::{Question, Why};
+use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
 
+use super::english::{AskTimeline, AskWorld, Why};
 use super::traced;
 
 /// The flaws in the store, where no rule of Raft applies. Only the broken property reveals them.

@@ -6,6 +6,7 @@
 //! ```
 
 mod claims;
+mod english;
 mod entries;
 mod flaws;
 mod reports;
@@ -21,6 +22,7 @@ use raftarium::sim::view::{Endpoint, MessageKind, Status};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, Tracing, World};
 
+use self::english::{AskTimeline, AskWorld};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
 

@@ -4,8 +4,10 @@
 use raftarium::flaw::Flaw;
 use raftarium::raft::ReplicaId;
 use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::why::{Question, Why};
+use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
+
+use super::english::{AskTimeline, Why};
 
 /// The answer at a moment of a world.
 fn asked(json: &str, at_us: u64, question: Question) -> Why {
@@ -61,13 +63,15 @@ fn a_flaw_that_can_not_show_says_so() {
     let json = include_str!("reports/student-refused-vote-resets-timer.json");
     let scenario = Scenario::from_json(json).expect("it is one");
     let world = World::new(scenario.clone(), 22);
-    assert!(world.idle_flaw().is_some_and(|it| it.contains("pre-vote")));
+    let flaw = scenario.flaw.expect("it has one");
+    let why = world.why_idle(flaw).expect("the flaw is idle");
+    assert!(why.english().contains("pre-vote"));
     let mut asks = scenario;
     asks.protocol.pre_vote = true;
-    assert_eq!(World::new(asks, 22).idle_flaw(), None);
+    assert_eq!(World::new(asks, 22).why_idle(flaw), None);
     for (flaw, file) in Flaw::all().zip(demonstrations()) {
         let mut world = World::new(file.scenario(), 1);
         world.run_until(1_000_000);
-        assert_eq!(world.idle_flaw(), None, "{}", flaw.name());
+        assert_eq!(world.why_idle(flaw), None, "{}", flaw.name());
     }
 }

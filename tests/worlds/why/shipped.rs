@@ -13,6 +13,7 @@ use raftarium::sim::scenario::{Scenario, Shipped, shipped};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
 
+use super::english::{AskTimeline, AskWorld};
 use crate::pins::assert_pinned;
 
 const QUESTIONS: &str = concat!(
@@ -149,7 +150,7 @@ fn said(raised: &Raised) -> Says {
     Says {
         broken: why.broken,
         answer: why.answer,
-        rule: why.rule.into(),
+        rule: why.rule,
         needs: why.needs,
     }
 }

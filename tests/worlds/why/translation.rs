@@ -70,8 +70,11 @@ fn every_source_can_be_translated_and_keeps_its_english() {
     let rules = Flaw::all()
         .map(Flaw::source)
         .chain(Variant::all().map(Variant::source));
-    for source in rules.chain(WATCHED.iter().map(|property| property.source)) {
-        assert_eq!(cited(source).english(), source);
-        check(&json!(cited(source)), &mut BTreeSet::new());
+    for source in rules {
+        check(&json!(source), &mut BTreeSet::new());
+    }
+    for property in WATCHED {
+        assert_eq!(cited(property.source).english(), property.source);
+        check(&json!(cited(property.source)), &mut BTreeSet::new());
     }
 }

@@ -1,6 +1,7 @@
 /** Captions and the consequences of the user's faults wait for their reader. `read` checks each sentence and its time. */
 import type { Action } from "../../pkg/raftarium.js";
 import { partsOf, readingMs } from "../../src/base/text/reading.js";
+import { worded } from "../../src/base/text/say.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
@@ -210,7 +211,7 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
   const again = () => textIn(lab.render(RaftNarrationPanel));
   expect(again()).toContain("No answer from R2, so you ask R3.");
   const why = (index: number) =>
-    JSON.stringify(lab.simulation.why({ entry: { replica: 3, index } }));
+    worded(lab.simulation.explain({ entry: { replica: 3, index } })?.answer ?? "");
   expect(why(2)).toContain("applied");
   expect(why(4)).toContain("repeats the request");
   expect(why(4)).not.toContain("applied");

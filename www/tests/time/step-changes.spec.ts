@@ -2,12 +2,12 @@
 import decisions from "../../../src/text/en/decisions.json" with { type: "json" };
 import notices from "../../../src/text/en/notices.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import type { MessageKind } from "../../pkg/raftarium.js";
+import type { MessageKind, Question } from "../../pkg/raftarium.js";
 import { actionText } from "../../src/base/text/actions.js";
 import { decisionText } from "../../src/base/text/events/decisions.js";
 import { happeningText } from "../../src/base/text/events/happenings.js";
 import { nextEventText } from "../../src/base/text/events/next-event.js";
-import { say } from "../../src/base/text/say.js";
+import { say, worded } from "../../src/base/text/say.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { tagOf } from "../../src/base/wasm/match.js";
 import { menuVariables } from "../../src/cluster/stage/menu/variable-list.js";
@@ -187,6 +187,10 @@ test("an action in the past is told as a step, and still says where the old futu
   expect(click(lab, R1, "Crash")).toMatch(new RegExp(`^R1 crashes.* ${words.new_branch}$`));
 });
 
+function answerTo(lab: Laboratory, question: Question): string {
+  return worded(lab.simulation.explain(question)?.answer ?? "");
+}
+
 function rejection(replica: string): string {
   return `${replica}: ${say(decisions.old_rejected_in_full, { from: "R1", term: 1, current: 2 })}`;
 }
@@ -210,14 +214,14 @@ for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
     expect(click(lab, other, "Deliver now")).toContain(rejection("R3"));
 
     const rejects = rules.length === 0;
-    const foretold = lab.simulation.why(question)?.answer;
+    const foretold = answerTo(lab, question);
     expect(foretold).toContain(rejects ? "would reject it" : "would not reject it");
     expect(click(lab, old, "Deliver now").includes(rejection("R2"))).toBe(rejects);
     const receipt = happeningsOf(lab.simulation)
       .get(lab.simulation.events)
       ?.find(({ what }) => "received" in what);
     expect(receipt && happeningText(receipt).includes("rejects it")).toBe(rejects);
-    expect(lab.simulation.why(question)?.answer).toContain(rejects ? "rejected it" : "received it");
+    expect(answerTo(lab, question)).toContain(rejects ? "rejected it" : "received it");
   });
 }
 
@@ -241,7 +245,7 @@ test("an old leader's snapshot is rejected, even where a changed rule accepts ol
   // R2 has not heard of term 1, so it takes two timeouts to pass it.
   lab.apply({ time_out: { replica: 2 } });
   lab.apply({ time_out: { replica: 2 } });
-  expect(lab.simulation.why({ message: { message: id } })?.answer).toContain("would reject it");
+  expect(answerTo(lab, { message: { message: id } })).toContain("would reject it");
   expect(click(lab, { kind: "message", id }, "Deliver now")).toContain(rejection("R2"));
 });
 

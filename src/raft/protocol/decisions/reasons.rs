@@ -12,7 +12,6 @@ display_in_english!(ChangeDecision);
 
 impl ChangeDecision {
     /// Returns the reason for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         match *self {
             Self::Started => sentence!(begins),
@@ -37,7 +36,6 @@ display_in_english!(TransferDecision);
 
 impl TransferDecision {
     /// Returns the reason for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         match *self {
             Self::Started { to } => sentence!(hands_over, to),
@@ -55,7 +53,6 @@ display_in_english!(CompactDecision);
 
 impl CompactDecision {
     /// Returns the reason for translation.
-    #[doc(hidden)]
     pub fn text(&self) -> Text {
         match *self {
             Self::Compacted { last } => sentence!(covers, index = last.index),

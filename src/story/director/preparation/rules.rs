@@ -75,7 +75,7 @@ fn directors_rules(script: &Script) -> Rules {
 /// Returns the labels of the changed rules.
 pub(super) fn labels(director: &Director, bugs: Bugs) -> Vec<StoryRule> {
     let describe = |rule: &Rule| {
-        let title = rule.name.title_text();
+        let title = rule.name.title();
         let text = if rule.holders.is_empty() {
             title
         } else {

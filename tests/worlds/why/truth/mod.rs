@@ -18,11 +18,12 @@ use std::ops::Range;
 use raftarium::raft::{Log, LogIndex, Membership, Position, Replica, ReplicaId};
 use raftarium::sim::scenario::{Shipped, demonstrations, shipped};
 use raftarium::sim::view::{ReplicaView, View};
-use raftarium::sim::why::{Question, Why};
+use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
 
 use self::history::History;
 use self::text::{Text, Values};
+use super::english::{AskTimeline, Why};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
 

@@ -66,7 +66,7 @@ export function menuFor(
   const menu = wholeMenu(subject, frame, state, reads);
   const refused = (item: MenuItem) => {
     const action = "action" in item ? item.action : item.needs;
-    const reason = action && state.run?.look((world) => world.refusalText(action));
+    const reason = action && state.run?.look((world) => world.refusal(action));
     return reason ? worded(reason) : item.refused;
   };
   return (

@@ -1,6 +1,7 @@
 //! Tests that "Why?" and the watchdog explain a candidate that can send, but cannot hear.
 
 use raftarium_raft::ReplicaId;
+use raftarium_sentence::Text;
 use raftarium_sim::World;
 use raftarium_sim::action::Action;
 use raftarium_sim::notice::TraceEvent;
@@ -27,8 +28,8 @@ fn deafen(world: &mut World, fault: &str, senders: &[ReplicaId]) {
 }
 
 fn answer(world: &World, question: Question) -> String {
-    let why = world.why(question).unwrap();
-    format!("{} {}", why.answer, why.needs.join(" "))
+    let why = world.explain(question).unwrap();
+    why.needs.into_iter().fold(why.answer, Text::then).english()
 }
 
 #[test]

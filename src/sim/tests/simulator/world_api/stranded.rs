@@ -3,6 +3,7 @@
 
 use raftarium_raft::LogIndex;
 use raftarium_raft::rng::Pcg32;
+use raftarium_sentence::Text;
 use raftarium_sim::World;
 use raftarium_sim::action::Action;
 use raftarium_sim::scenario::{Scenario, SnapshotSettings};
@@ -98,8 +99,8 @@ fn each_answer_about_the_follower_explains_it() {
         entry(R3, follower.match_index),
         entry(R1, waiting),
     ] {
-        let why = world.why(question).expect("it has an answer");
-        let said = format!("{} {}", why.answer, why.needs.join(" "));
+        let why = world.explain(question).expect("it has an answer");
+        let said = why.needs.into_iter().fold(why.answer, Text::then).english();
         assert!(said.contains(&follower.why), "{question:?}: {said}");
         assert!(said.contains(&follower.remedy), "{question:?}: {said}");
     }
