@@ -144,11 +144,11 @@ impl Campaign {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::adversary::simulate;
+    use crate::adversary::{Changes, simulate};
 
     fn campaign(seeds: Range<u64>) -> Campaign {
         let mut campaign = Campaign::new();
-        seeds.for_each(|seed| campaign.add(seed, &simulate(seed)));
+        seeds.for_each(|seed| campaign.add(seed, &simulate(seed, &Changes::default())));
         campaign
     }
 

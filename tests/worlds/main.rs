@@ -20,7 +20,7 @@ mod why;
 
 use std::sync::OnceLock;
 
-use raftarium::adversary::{RunResult, simulate};
+use raftarium::adversary::{Changes, RunResult, simulate};
 
 /// The cached results of the first seeds, which several suites use.
 static FIRST: [OnceLock<RunResult>; 100] = [const { OnceLock::new() }; 100];
@@ -29,7 +29,10 @@ static FIRST: [OnceLock<RunResult>; 100] = [const { OnceLock::new() }; 100];
 fn life(seed: u64) -> RunResult {
     let once = usize::try_from(seed).ok().and_then(|it| FIRST.get(it));
     once.map_or_else(
-        || simulate(seed),
-        |once| once.get_or_init(|| simulate(seed)).clone(),
+        || simulate(seed, &Changes::default()),
+        |once| {
+            once.get_or_init(|| simulate(seed, &Changes::default()))
+                .clone()
+        },
     )
 }

@@ -1,6 +1,6 @@
 //! A run's further rules: they reach the right replicas, and travel in files and links.
 
-use raftarium::adversary::{Case, Effort, shrink, simulate_with};
+use raftarium::adversary::{Case, Changes, Effort, shrink, simulate};
 use raftarium::document::Document;
 use raftarium::lab::compare::Experiment;
 use raftarium::lab::read;
@@ -156,7 +156,11 @@ fn no_variant_panics_and_a_correct_one_is_safe() {
         for seed in 1..=6 {
             let replica = (seed > 4).then_some(raftarium::raft::ReplicaId(1));
             let rules = Rules::fixes().with(name, replica);
-            let Some(failure) = simulate_with(seed, None, &rules).failure else {
+            let changes = Changes {
+                rules: rules.clone(),
+                ..Changes::default()
+            };
+            let Some(failure) = simulate(seed, &changes).failure else {
                 continue;
             };
             // A correct variant may be too slow for the adversary's deadlines.

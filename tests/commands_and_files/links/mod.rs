@@ -5,7 +5,7 @@ mod kept;
 mod person;
 mod sizes;
 
-use raftarium::adversary::simulate;
+use raftarium::adversary::{Changes, simulate};
 use raftarium::link::{self, Address, LeftOut, Shared, SharedView};
 use raftarium::rng::Pcg32;
 use raftarium::sim::{Recording, Timeline};
@@ -64,7 +64,7 @@ fn whatever_is_said_comes_back() {
 fn a_world_from_a_link_goes_as_it_went() {
     let (mut whole, mut done) = (0, 0);
     for seed in seeds(0..60) {
-        let case = simulate(seed).case;
+        let case = simulate(seed, &Changes::default()).case;
         let mut shared = unseen(case.recording);
         shared.recording.interventions.truncate(300);
         let Address {

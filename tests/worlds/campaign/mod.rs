@@ -5,7 +5,7 @@
 //! cargo run --release -- swarm --seeds 1..100001
 //! ```
 
-use raftarium::adversary::{Campaign, Goal, simulate_without_catch_up};
+use raftarium::adversary::{Campaign, Changes, Goal, simulate};
 use raftarium::flaw::Flaw;
 use raftarium::sim::notice::TraceEvent;
 
@@ -31,7 +31,7 @@ fn random_worlds_keep_the_properties_and_come_to_rest() {
 fn the_papers_raft_keeps_the_properties_and_comes_to_rest() {
     let mut campaign = Campaign::new();
     for seed in seeds(401..461) {
-        let result = simulate_without_catch_up(seed, None);
+        let result = simulate(seed, &without_catch_up(None));
         assert!(!result.case.recording.scenario.candidates_catch_up);
         campaign.add(seed, &result);
     }
@@ -47,7 +47,7 @@ fn the_papers_raft_keeps_the_properties_and_comes_to_rest() {
 /// In this world, an isolated leader without check-quorum would tell a client for ever that it is busy.
 #[test]
 fn the_papers_raft_need_not_free_a_client_from_an_isolated_leader() {
-    assert_eq!(simulate_without_catch_up(1_001_161, None).failure, None);
+    assert_eq!(simulate(1_001_161, &without_catch_up(None)).failure, None);
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn the_campaign_on_the_papers_raft_finds_a_flaw_of_safety_and_one_of_liveness() 
         (Flaw::NoEntryAtStart, "logs-equal"),
     ] {
         let mut failures =
-            (401..461).filter_map(|seed| simulate_without_catch_up(seed, Some(flaw)).failure);
+            (401..461).filter_map(|seed| simulate(seed, &without_catch_up(Some(flaw))).failure);
         assert!(failures.any(|it| it.property == property), "{flaw:?}");
     }
 }
@@ -84,4 +84,12 @@ fn in_the_calm_after_a_storm_nothing_is_stuck() {
         calms += usize::from(done > storm);
     }
     assert!(calms >= 12, "{calms}");
+}
+
+fn without_catch_up(flaw: Option<Flaw>) -> Changes {
+    Changes {
+        flaw,
+        without_catch_up: true,
+        ..Changes::default()
+    }
 }

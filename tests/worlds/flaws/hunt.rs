@@ -5,9 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::adversary::{Effort, Failure, shrink, simulate_with};
+use raftarium::adversary::{Changes, Effort, Failure, shrink, simulate};
 use raftarium::flaw::Flaw;
-use raftarium::sim::scenario::Rules;
 
 use super::pins;
 use crate::pins::is_update;
@@ -29,7 +28,7 @@ const BEFORE: u64 = 3;
 
 /// Returns the property that a seed's run breaks, and asserts that a replay breaks it at the same event.
 fn broken(seed: u64, flaw: Flaw) -> Option<String> {
-    let lived = simulate_with(seed, Some(flaw), &Rules::default());
+    let lived = simulate(seed, &breaking(flaw));
     let name = flaw.name();
     let (again, _) = lived.case.replay(|_| {}).expect("it can be replayed");
     let found = |it: &Failure| (it.property.clone(), it.event);
@@ -73,7 +72,7 @@ fn the_adversary_finds_every_flaw() {
 fn what_the_adversary_finds_is_shrunk() {
     let mut shortened = 0;
     for (number, (flaw, seed, property)) in pinned().enumerate() {
-        let whole = simulate_with(seed, Some(flaw), &Rules::default()).case;
+        let whole = simulate(seed, &breaking(flaw)).case;
         let effort = Effort {
             // To save time, only every fifth flaw gets enough worlds to try each simplification.
             worlds_max: if number.is_multiple_of(5) { 150 } else { 30 },
@@ -110,4 +109,11 @@ fn update() {
             (pin.seed, pin.found) = found.clone();
         }
     });
+}
+
+fn breaking(flaw: Flaw) -> Changes {
+    Changes {
+        flaw: Some(flaw),
+        ..Changes::default()
+    }
 }
