@@ -125,7 +125,7 @@ fn our_own_export_fails_by_the_property_that_its_world_broke() {
         Some((
             116_000,
             "A property is broken: write-before-send".into(),
-            "R3 sent R2 a message from term 1 before the vote in it was on its disk".into()
+            "R3 voted twice in term 1, for R1 and then for R2, and its disk holds only the first vote".into()
         ))
     );
     let newer = read(Form::Trace, &trace.replace("write_before_send", "unheard"));
