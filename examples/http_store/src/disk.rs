@@ -8,6 +8,8 @@ use std::time::UNIX_EPOCH;
 use anyhow::{Context, Result};
 use raftarium_raft::kv::node::DiskWrite;
 
+const RECORDS: &str = "records";
+
 pub(crate) struct Disk {
     /// The file with the node's records.
     pub(crate) records: PathBuf,
@@ -17,11 +19,23 @@ pub(crate) struct Disk {
 }
 
 impl Disk {
-    pub(crate) fn open(folder: &Path) -> Result<Self> {
+    pub(crate) fn exists(folder: &Path) -> bool {
+        folder.join(RECORDS).exists()
+    }
+
+    /// Makes the folder of a new node, which has no records yet.
+    pub(crate) fn create(folder: &Path) -> io::Result<()> {
         let folder = path::absolute(folder)?;
         let new_folders: Vec<_> = folder.ancestors().take_while(|it| !it.exists()).collect();
         fs::create_dir_all(&folder)?;
         new_folders.into_iter().try_for_each(sync_name)?;
+        let records = folder.join(RECORDS);
+        File::create_new(&records)?.sync_all()?;
+        sync_name(&records)
+    }
+
+    pub(crate) fn open(folder: &Path) -> Result<Self> {
+        let folder = path::absolute(folder)?;
         let lock = File::create(folder.join("lock"))?;
         lock.try_lock().context("another process uses it")?;
 
@@ -36,14 +50,14 @@ impl Disk {
         let session = u32::try_from(UNIX_EPOCH.elapsed()?.as_secs().max(u64::from(last) + 1))?;
         replace(&path, session.to_string().as_bytes())?;
         Ok(Self {
-            records: folder.join("records"),
+            records: folder.join(RECORDS),
             session,
             _lock: lock,
         })
     }
 
     pub(crate) fn load(&self) -> io::Result<Vec<u8>> {
-        read(&self.records)
+        fs::read(&self.records)
     }
 
     pub(crate) fn save(&self, write: &DiskWrite) -> io::Result<()> {

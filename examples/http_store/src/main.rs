@@ -16,11 +16,12 @@ mod http;
 use std::env::consts::EXE_SUFFIX;
 use std::io::{self, BufRead, BufReader};
 use std::net::{SocketAddr, TcpListener};
+use std::ops::RangeInclusive;
 use std::path::{self, PathBuf};
 use std::process::{self, Command, Stdio};
 use std::{env, thread};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use clap::Parser;
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::node::NodeConfig;
@@ -48,9 +49,18 @@ struct Options {
     /// The name of the cluster. Nodes refuse the disks and messages of a cluster with another name
     #[arg(long, default_value = "http_store")]
     cluster: String,
+    /// Start a node that has no data. If it had data before, the cluster can lose acknowledged writes
+    #[arg(long)]
+    new: bool,
     /// Exit when the standard input closes, which it does however the parent process ends
     #[arg(long, hide = true)]
     child: bool,
+}
+
+impl Options {
+    fn folder_of(&self, id: usize) -> PathBuf {
+        self.data.join(format!("node-{id}"))
+    }
 }
 
 fn main() {
@@ -66,6 +76,27 @@ fn exit(result: Result<()>) -> ! {
     process::exit(result.is_err().into())
 }
 
+/// Makes the folders of the new nodes among `ids`. A node that has lost its folder has forgotten its votes and the writes
+/// that it acknowledged, so a node counts as new only if the whole cluster is new, or if the user says so.
+fn create_new_disks(options: &Options, ids: RangeInclusive<usize>) -> Result<()> {
+    let missing: Vec<usize> = ids
+        .filter(|id| !Disk::exists(&options.folder_of(*id)))
+        .collect();
+    let is_new_cluster = missing.len() == options.peers.len() && options.id.is_none();
+    match missing.first() {
+        None if options.new => bail!("the data exists already, so leave out --new"),
+        Some(&id) if !options.new && !is_new_cluster => bail!(
+            "node {id} has no data in {}. Give --data the folder that holds its data, or add --new if this node has never run",
+            path::absolute(options.folder_of(id))?.display()
+        ),
+        _ => {}
+    }
+    for folder in missing.into_iter().map(|id| options.folder_of(id)) {
+        Disk::create(&folder).with_context(|| format!("cannot make {}", folder.display()))?;
+    }
+    Ok(())
+}
+
 fn run_node(options: &Options, id: u16) -> Result<()> {
     let peers: driver::Peers = (1..).map(ReplicaId).zip(options.peers.clone()).collect();
     let address = peers.get(&ReplicaId(id)).copied();
@@ -78,10 +109,13 @@ fn run_node(options: &Options, id: u16) -> Result<()> {
     let listener = TcpListener::bind(address).with_context(|| {
         format!("cannot listen on {address} (choose other addresses with --peers)")
     })?;
-    let folder = options.data.join(format!("node-{id}"));
+    if !options.child {
+        create_new_disks(options, id.into()..=id.into())?;
+    }
+    let folder = options.folder_of(id.into());
     let shown = folder.display();
     let disk = Disk::open(&folder).with_context(|| format!("cannot use {shown}"))?;
-    let age = if disk.records.exists() {
+    let age = if disk.records.metadata()?.len() > 0 {
         "earlier"
     } else {
         "new"
@@ -104,6 +138,8 @@ fn run_node(options: &Options, id: u16) -> Result<()> {
 }
 
 fn run_cluster(options: &Options) -> Result<()> {
+    // All folders are made first, so that a first start that fails halfway can be repeated.
+    create_new_disks(options, 1..=options.peers.len())?;
     let mut children = Vec::new();
     for id in 1..=options.peers.len() {
         let mut child = Command::new(env::current_exe()?)

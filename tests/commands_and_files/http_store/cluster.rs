@@ -1,7 +1,7 @@
 //! Starts the example's processes, and sends them HTTP requests.
 
 use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -61,11 +61,24 @@ impl Cluster {
         Process::start(&mut self.command(), "Ctrl-C")
     }
 
-    pub(super) fn start(&self, place: usize) -> Process {
-        Process::start(
-            self.command().args(["--id", &(place + 1).to_string()]),
-            "http://",
-        )
+    pub(super) fn start(&self, place: usize, options: &[&str]) -> Process {
+        let id = (place + 1).to_string();
+        Process::start(self.command().args(["--id", &id]).args(options), "http://")
+    }
+
+    /// Checks that a start with these options fails for this cause.
+    #[track_caller]
+    pub(super) fn refuses(&self, options: &[&str], cause: &str) {
+        let mut command = self.command();
+        let child = command.args(options).stderr(Stdio::piped()).spawn();
+        let mut process = Process {
+            child: child.expect("it starts"),
+            printed: String::new(),
+        };
+        let status = wait_for("a refusal", || process.child.try_wait().unwrap());
+        let errors = io::read_to_string(process.child.stderr.take().expect("it is piped")).unwrap();
+        assert_eq!(status.code(), Some(1));
+        assert!(errors.contains(cause), "{errors}");
     }
 
     /// Sends a request such as `GET /status`. Returns `None` if no complete response arrives.

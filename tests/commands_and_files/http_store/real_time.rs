@@ -2,7 +2,7 @@
 
 use std::env::consts::EXE_SUFFIX;
 use std::io::{ErrorKind, Read, Write};
-use std::net::{Shutdown, TcpStream};
+use std::net::{Shutdown, TcpListener, TcpStream};
 use std::process::Command;
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use raftarium::rng::Pcg32;
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, exchange, wait_for};
-use crate::program::{raftarium_in, stderr};
+use crate::program::raftarium_in;
 
 const KEYS: u64 = 8;
 
@@ -122,7 +122,7 @@ fn one_command_starts_a_store_that_survives_its_leader_and_a_restart() {
 #[ignore = "depends on real time"]
 fn bad_requests_and_bad_options_get_their_cause() {
     let cluster = Cluster::new(18_500);
-    let node = cluster.start(0);
+    let node = cluster.start(0, &["--new"]);
     let long_key = format!("GET /kv/{}", "k".repeat(257));
     for (request, body, status, cause) in [
         ("GET /kv/", &b""[..], 404, "no such path"),
@@ -137,18 +137,42 @@ fn bad_requests_and_bad_options_get_their_cause() {
         let body = expect(&cluster, 0, request, body, status);
         assert!(body.contains(cause), "{request}: {body}");
     }
-    let fails = |options: &[&str], cause: &str| {
-        let output = cluster.command().args(options).output().expect("it starts");
-        assert_eq!(output.status.code(), Some(1));
-        assert!(stderr(&output).contains(cause), "{}", stderr(&output));
-    };
-    fails(&[], "cannot listen on");
-    fails(&["--id", "4"], "--id must be from 1 to 3");
+    cluster.refuses(&["--new"], "cannot listen on");
+    cluster.refuses(&["--id", "4"], "--id must be from 1 to 3");
     drop(node);
-    fails(
+    cluster.refuses(
         &["--cluster", "new"],
         r#"cluster: "http_store" in the record, but "new" now"#,
     );
+}
+
+#[test]
+#[ignore = "depends on real time"]
+fn a_node_without_its_data_starts_only_with_a_new_cluster_or_on_request() {
+    let cluster = Cluster::new(18_900);
+    // A first start that fails halfway can be repeated.
+    let taken = TcpListener::bind(cluster.addresses[1]).unwrap();
+    cluster.refuses(&[], "cannot listen on");
+    drop(taken);
+    let wait_for_the_end = || {
+        for address in &cluster.addresses {
+            wait_for("the end", || TcpStream::connect(address).err());
+        }
+    };
+    wait_for_the_end();
+    let all = cluster.start_all();
+    expect(&cluster, cluster.leader(), "PUT /kv/x", b"kept", 200);
+    drop(all);
+    wait_for_the_end();
+
+    let lost = cluster.folder.join("node-2");
+    fs::rename(&lost, cluster.folder.join("elsewhere")).unwrap();
+    for options in [&["--id", "2"][..], &[]] {
+        cluster.refuses(options, "node 2 has no data");
+        assert!(!lost.exists());
+    }
+    drop(cluster.start(1, &["--new"]));
+    cluster.refuses(&["--id", "2", "--new"], "leave out --new");
 }
 
 #[test]
@@ -195,7 +219,7 @@ fn a_precondition_or_a_broken_body_changes_nothing_and_no_response_is_cached() {
 #[ignore = "depends on real time"]
 fn a_connection_is_closed_wherever_it_stalls() {
     let cluster = Cluster::new(18_800);
-    let _node = cluster.start(0);
+    let _node = cluster.start(0, &["--new"]);
     let stalled = [
         ("", None),
         ("PUT /kv/x HTTP/1.1\r\nContent-", None),
@@ -245,7 +269,7 @@ fn concurrent_clients_see_a_linearizable_store_while_nodes_are_killed() {
         let goal = answers() + 200;
         wait_for("200 answers", || (answers() >= goal).then_some(()));
     };
-    let mut nodes = [0, 1, 2].map(|place| Some(cluster.start(place)));
+    let mut nodes = [0, 1, 2].map(|place| Some(cluster.start(place, &["--new"])));
     thread::scope(|scope| {
         // The clients stop when this is dropped, also by a failed assertion.
         let running = Arc::new(());
@@ -262,7 +286,7 @@ fn concurrent_clients_see_a_linearizable_store_while_nodes_are_killed() {
             if victims.len() == 1 {
                 serve();
             }
-            victims.for_each(|place| nodes[place] = Some(cluster.start(place)));
+            victims.for_each(|place| nodes[place] = Some(cluster.start(place, &[])));
         }
         serve();
     });
