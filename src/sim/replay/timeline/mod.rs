@@ -30,6 +30,7 @@ mod branches;
 mod compare;
 mod comparison;
 mod file;
+mod outbox;
 mod overview;
 mod present;
 mod search;

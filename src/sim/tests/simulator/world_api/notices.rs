@@ -1,11 +1,13 @@
 //! Tests that a caller who takes a world's notices often enough receives all of them.
 
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sim::Timeline;
 use raftarium_sim::action::Action;
-use raftarium_sim::notice::LossCause;
-use raftarium_sim::scenario::Workload;
+use raftarium_sim::notice::{LossCause, TraceEvent};
+use raftarium_sim::scenario::{Scenario, Workload};
 use raftarium_sim::view::Endpoint;
 
-use super::{R2, led_by_r1, losses};
+use super::{R1, R2, led_by_r1, losses};
 
 /// The number of messages that are queued at a paused replica and then lost in its crash. It is below the
 /// queue's limit.
@@ -64,4 +66,60 @@ fn notices_not_taken_for_a_thousand_events_are_dropped_and_counted() {
     // No notice from the newest thousand events is missing.
     let oldest = left_alone.events() - 1_000;
     assert!(all[..missed].iter().all(|notice| notice.event <= oldest));
+}
+
+#[test]
+fn a_timeline_keeps_the_results_of_the_callers_requests_and_no_other_old_notice() {
+    let scenario = r#"{
+        "replicas": 3,
+        "workload": { "clients": 2, "operations_per_second": 50 },
+        "clients": { "attempts_max": 8 }
+    }"#;
+    let mut timeline = Timeline::new(Scenario::from_json(scenario).unwrap(), 7);
+    let put = Action::Request {
+        client: None,
+        operation: Operation::Put {
+            key: "x".into(),
+            value: "1".into(),
+        },
+        reads: None,
+    };
+    let run = |timeline: &mut Timeline| {
+        for _ in 0..5_000 {
+            timeline.step().unwrap();
+        }
+    };
+    run(&mut timeline);
+    timeline.apply(put.clone()).unwrap();
+    run(&mut timeline);
+    for replica in [R1, R2] {
+        timeline.apply(Action::crash(replica)).unwrap();
+    }
+    timeline.apply(put).unwrap();
+    run(&mut timeline);
+
+    let notices = timeline.take_notices();
+    assert!(notices.is_sorted_by_key(|notice| notice.event));
+    let oldest = timeline.world().events() - 1_000;
+    let old = notices.iter().filter(|notice| notice.event <= oldest);
+    let old: Vec<_> = old.map(|notice| &notice.what).collect();
+    assert!(
+        matches!(
+            old[..],
+            [
+                TraceEvent::Answered {
+                    client: ClientId(1),
+                    sequence: 1,
+                    ..
+                },
+                TraceEvent::GaveUp {
+                    client: ClientId(1),
+                    sequence: 2,
+                    ..
+                }
+            ]
+        ),
+        "{old:?}"
+    );
+    assert_eq!(timeline.take_notices(), []);
 }
