@@ -11,7 +11,7 @@ use raftarium::lesson::Lesson;
 use raftarium::sim::scenario::ScenarioError;
 
 use super::input::Input;
-use super::output::{Existing, Force, Output};
+use super::output::{Existing, Force, Output, Refusal};
 use super::{CliError, Exit, files};
 
 #[derive(Args)]
@@ -102,7 +102,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let may_replace = |old: &Existing| {
         let text = |path: &PathBuf| path.to_string_lossy().into_owned();
         let read_as: Vec<String> = old.read_as.iter().map(text).collect();
-        grading.may_replace(format, &read_as, &old.bytes)
+        let checked = grading.may_replace(format, &read_as, &old.bytes);
+        checked.map_err(|reason| Refusal {
+            reason: reason.text,
+            is_final: reason.is_final,
+        })
     };
     let output = options.out.as_ref();
     let output = output

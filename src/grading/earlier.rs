@@ -218,9 +218,9 @@ impl<'a> MatchedRows<'a> {
     }
 }
 
-/// False for an empty cell, and for a placeholder such as “-”.
+/// False for an empty cell, and for a placeholder such as “-”, which we write with an apostrophe before it. A tick is a value.
 pub(super) fn is_value(cell: &str) -> bool {
-    cell.contains(char::is_alphanumeric)
+    cell.contains(|sign: char| !sign.is_whitespace() && !"-–—'".contains(sign))
 }
 
 /// Returns a student's name and value, for a warning.

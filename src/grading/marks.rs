@@ -46,19 +46,25 @@ impl Marks<'_> {
 
     /// Lists each mark that is replaced.
     pub(super) fn warning(&self, heading: &str, students: &[GradedStudent]) -> Option<String> {
+        values_warning(
+            &format!("Earlier values in “{heading}” are replaced"),
+            &self.replaced(students, true),
+        )
+    }
+
+    /// Describes each mark of the earlier output that gets another value, and those of the input if `with_input` is true.
+    pub(super) fn replaced(&self, students: &[GradedStudent], with_input: bool) -> Vec<String> {
         let mut replaced = Vec::new();
         for student in students {
             let points = student.points.map(|points| points.text('.'));
             let new = points.as_deref().unwrap_or(self.input_mark(student));
-            let mut old = vec![self.teachers_mark(student), &student.earlier_mark];
+            let mut old = Vec::from_iter(with_input.then(|| self.teachers_mark(student)));
+            old.push(&student.earlier_mark);
             old.retain(|old| is_value(old) && !is_same(old, new));
             old.dedup_by(|one, other| is_same(one, other));
             replaced.extend(old.iter().map(|old| named_value(&student.name, old)));
         }
-        values_warning(
-            &format!("Earlier values in “{heading}” are replaced"),
-            &replaced,
-        )
+        replaced
     }
 
     fn teachers_mark(&self, student: &GradedStudent) -> &str {

@@ -40,7 +40,7 @@ mod watch;
 pub use self::files::{CODES_BYTES_MAX, FILES_MAX, bytes_max};
 pub use self::matching::ANSWERS_BYTES_MAX;
 pub use self::options::GradingOptions;
-pub use self::replacing::ResultsFormat;
+pub use self::replacing::{ReasonToKeep, ResultsFormat};
 pub use self::sheet::{GradingReport, Sheet};
 
 use std::collections::BTreeMap;

@@ -2,10 +2,12 @@
 //!
 //! A table must keep every filled cell outside the columns that the command computes. Inputs and files with codes,
 //! which can't be made again, must also hold earlier results. As an exception, a newer export of the same class renews
-//! its own rows and columns in the earlier results. In the column of points, a mark may be replaced, but not dropped.
+//! its own rows and columns in the earlier results. In the column of points, every mark must keep its value.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+
+use serde::Serialize;
 
 use super::class::Source;
 use super::earlier::{Earlier, MatchedRows};
@@ -15,6 +17,7 @@ use super::marks::values_warning;
 use super::sheet::summary;
 use super::table::{Row, Table};
 use super::{Grading, codes, lines};
+use crate::sim::scenario::ScenarioError;
 use crate::text::printable::printed;
 
 /// A form in which the results are written.
@@ -28,6 +31,16 @@ pub enum ResultsFormat {
     Gradebook,
     /// The results as data.
     Json,
+}
+
+/// The reason why the results must not replace a file.
+#[derive(Debug, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct ReasonToKeep {
+    /// The reason in words.
+    pub text: String,
+    /// True if an input would be lost, which not even `--force` allows.
+    pub is_final: bool,
 }
 
 /// The effect of writing the results over a file.
@@ -67,7 +80,11 @@ impl Grading {
         format: ResultsFormat,
         read_as: &[String],
         bytes: &[u8],
-    ) -> Result<(), String> {
+    ) -> Result<(), ReasonToKeep> {
+        let failed = |text| ReasonToKeep {
+            text,
+            is_final: !read_as.is_empty(),
+        };
         self.earlier = Earlier::default();
         // A workbook or an archive has no text here, since the results are never of its kind.
         let text = plain_text(bytes).unwrap_or_default();
@@ -92,7 +109,8 @@ impl Grading {
                 !paths.is_empty(),
                 has_other_codes,
                 format,
-            )?
+            )
+            .map_err(failed)?
         };
         // A list that is graded in place supplies its marks as an input.
         if extends_list {
@@ -111,25 +129,37 @@ impl Grading {
             _ if !paths.is_empty() => Some("replace this input".into()),
             _ => Some("replace this file, which does not hold earlier results of this kind".into()),
         };
-        let reasons: Vec<String> = reason.into_iter().chain(self.dropped_marks()?).collect();
+        let is_final = reason.is_some() && !paths.is_empty();
+        let marks = self.lost_marks(extends_list);
+        let marks = marks.map_err(|error| failed(error.fault))?;
+        let reasons: Vec<String> = reason.into_iter().chain(marks).collect();
         if reasons.is_empty() {
             return Ok(());
         }
-        Err(format!("the output would {}", reasons.join(", and ")))
+        let text = format!("the output would {}", reasons.join(", and "));
+        Err(ReasonToKeep { text, is_final })
     }
 
-    /// Returns the part of a refusal that lists the dropped marks, if there are any. The caller's advice follows it.
-    fn dropped_marks(&self) -> Result<Option<String>, String> {
-        let Some(list) = values_warning("drop marks that the inputs lack", &self.earlier.dropped)
-        else {
-            return Ok(None);
-        };
-        let target = Target::new(&self.class, self.replayer.exercise(), &self.options);
-        let target = target.map_err(|error| error.fault)?;
-        let how = target.marks(&self.class).how_to_keep(&target.heading);
-        Ok(Some(format!(
-            "{list} If they are for this exercise, keep them: {how}. Otherwise grade without them"
-        )))
+    /// Returns the part of a refusal that lists the dropped and the changed marks, if there are any. The caller's advice
+    /// follows it. `is_in_place` is true if the file is the input that gets the points.
+    fn lost_marks(&mut self, is_in_place: bool) -> Result<Option<String>, ScenarioError> {
+        let changed = self.finish()?.changed_marks(is_in_place);
+        let target = Target::new(&self.class, self.replayer.exercise(), &self.options)?;
+        let dropped = values_warning("drop marks that the inputs lack", &self.earlier.dropped);
+        let mut sentences = Vec::new();
+        if let Some(list) = dropped {
+            let how = target.marks(&self.class).how_to_keep(&target.heading);
+            sentences.push(format!(
+                "{list} If they are for this exercise, keep them: {how}."
+            ));
+        }
+        if let Some(list) = values_warning("change points", &changed) {
+            sentences.push(format!(
+                "{list} To keep them, write them into a file for --answers."
+            ));
+        }
+        let text = sentences.join(" It would also ");
+        Ok((!text.is_empty()).then(|| format!("{text} Otherwise grade without them")))
     }
 
     /// Compares a file's text, and the table in it, with the results, and stores its marks. `has_other_codes` is true if

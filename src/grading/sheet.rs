@@ -207,6 +207,12 @@ impl Sheet {
         marks.would_drop(&self.report.students[student], mark)
     }
 
+    /// Describes each mark of the earlier output that the gradebook changes, and those of the input if `with_input` is true.
+    pub(super) fn changed_marks(&self, with_input: bool) -> Vec<String> {
+        let marks = self.target.marks(&self.class);
+        marks.replaced(&self.report.students, with_input)
+    }
+
     /// Returns the main input table, if every student has a row in it.
     fn complete_table(&self) -> Option<&Table> {
         let main = self.class.main()?;

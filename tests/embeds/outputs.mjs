@@ -51,16 +51,18 @@ export function guardsOutputs(/** @type {string} */ program, /** @type {string} 
     const { status, stderr } = run(line);
     assert.ok(status === 0 || status === 1, `${line}: ${stderr}`);
   }
-  for (const { first, line, drops, writes, reports } of CASES.regraded) {
+  for (const { first, line, drops, changes, writes, reports } of CASES.regraded) {
     fill(folder);
     if (first) assert.notEqual(run(first).status, 2, first);
-    if (drops) {
+    const marks = [drops, changes].filter(Boolean);
+    if (marks.length > 0) {
       const refusal = assertRefused(line, "or add --force");
-      for (const part of [drops, "keep them"]) assert.ok(refusal.includes(part), `${line}: ${refusal}`);
+      for (const part of [...marks, "keep them"]) assert.ok(refusal.includes(part), `${line}: ${refusal}`);
     }
-    const { status, after, stderr } = drops ? run(line, "--force") : run(line);
+    const { status, after, stderr } = marks.length > 0 ? run(line, "--force") : run(line);
     assert.notEqual(status, 2, `${line}: ${stderr}`);
     if (drops) assert.ok(stderr.includes(`dropped: ${drops}`), `${line}: ${stderr}`);
+    if (changes) assert.ok(stderr.includes(`replaced: ${changes}`), `${line}: ${stderr}`);
     for (const part of writes) assert.ok(after?.replaceAll(CASES.code, "CODE").includes(part), `${line}: ${after}`);
     for (const part of reports) assert.ok(stderr.includes(part), `${line}: ${stderr}`);
   }

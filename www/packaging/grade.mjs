@@ -34,7 +34,7 @@ Usage: ${USAGE}
   --csv            Print a table as comma-separated values.
   --json           Print the results as JSON.
   --out FILE       Write the output to this file, in UTF-8.
-  --force          Let the output replace a file that Raftarium did not write. Inputs stay protected.
+  --force          Let the output replace a file that you have written or edited. Inputs stay protected.
   -h, --help       Print this help.
   -V, --version    Print the version.
 

@@ -21,11 +21,11 @@ const STREAM = /^(\/dev\/(stdout$|stderr$|fd\/)|\/proc\/self\/fd\/|\\\\\.\\)/;
 
 /**
  * Checks that a file can be written, and returns the function that writes it. If the file is one of
- * `inputs` or is not empty, `reasonToKeep` decides. `isForced` overrules it, except for an input.
+ * `inputs` or is not empty, `reasonToKeep` decides. `isForced` overrules it, unless it is final.
  * @param {string} file
  * @param {string[]} inputs
  * @param {boolean} isForced
- * @param {(target: string, readAs: string[]) => string | undefined} reasonToKeep
+ * @param {(target: string, readAs: string[]) => { text: string, is_final: boolean } | undefined} reasonToKeep
  * @returns {(text: string) => void}
  */
 export function outputTo(file, inputs, isForced, reasonToKeep) {
@@ -47,11 +47,11 @@ export function outputTo(file, inputs, isForced, reasonToKeep) {
     return (text) => appendFileSync(redirected ?? file, text);
   }
   const target = targetOf(file);
-  const isInput = readAs.length > 0;
-  if (isInput || (old && old.size > 0)) {
-    const reason = reasonToKeep(target, readAs);
-    const advice = `give the output another name${isInput ? "" : ", or add --force"}`;
-    if (reason && (isInput || !isForced)) throw new Error(`${reason}; ${advice}`);
+  const mayHoldWork = readAs.length > 0 || (old && old.size > 0);
+  const reason = mayHoldWork ? reasonToKeep(target, readAs) : undefined;
+  if (reason && (reason.is_final || !isForced)) {
+    const advice = `give the output another name${reason.is_final ? "" : ", or add --force"}`;
+    throw new Error(`${reason.text}; ${advice}`);
   }
   try {
     accessSync(old ? target : dirname(target), constants.W_OK);

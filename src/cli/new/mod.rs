@@ -184,8 +184,8 @@ fn write_all(folder: &Path, all: &[StarterFile]) -> Result<(), CliError> {
         return Err(CliError::file(path, cause));
     }
     for (count, (path, file)) in paths.iter().zip(all).enumerate() {
-        let output = Output::checked_by(path, &[], Force::default(), |_| {
-            Err("it exists already".into())
+        let output = Output::checked_by(path, &[], Force::default(), |old| {
+            Err(old.refusal("it exists already"))
         });
         if let Err(error) = output.and_then(|output| output.write(file.text)) {
             for path in &paths[..count] {

@@ -5,8 +5,9 @@ use quick_xml::events::Event;
 use raftarium::entrance::InputKind;
 use raftarium::export::ExportFormat;
 use serde_json::Value;
+use xxhash_rust::xxh64::xxh64;
 
-use super::Existing;
+use super::{Existing, Refusal};
 use crate::cli::files;
 
 /// The root of each of our pictures begins with these attributes. A drawing program that saves one reorders them.
@@ -21,8 +22,8 @@ const SVG_ATTRIBUTES: [&str; 7] = [
 ];
 /// The beginning of the element that holds a report's run, up to the number of its edition.
 const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
-/// The fields of a recording from `shrink`. Its first version wrote no `behaviour`.
-const SHRUNK_FIELDS: [&str; 4] = ["behaviour", "seed", "scenario", "interventions"];
+/// The words before the checksum at the end of a shrunk scenario's story.
+const CHECKSUM_LABEL: &str = " (shrunk, checksum ";
 
 /// The kind of file that a command writes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,11 +41,11 @@ pub(in crate::cli) enum Format {
 
 impl Format {
     /// Checks that an output of this format may replace a file, and otherwise returns the reason.
-    pub(in crate::cli) fn may_replace(self, old: &Existing) -> Result<(), String> {
+    pub(in crate::cli) fn may_replace(self, old: &Existing) -> Result<(), Refusal> {
         let is_ours = self.describes(&old.bytes);
         let is_saved_again = self == Self::Case && is_ours;
         if old.is_input() && !is_saved_again {
-            return Err("the output would replace this input".into());
+            return Err(old.refusal("the output would replace this input"));
         }
         if is_ours {
             return Ok(());
@@ -52,14 +53,14 @@ impl Format {
         let name = match self {
             Self::Svg => "a picture that Raftarium drew",
             Self::Report => "a report that Raftarium wrote",
-            Self::Scenario => "a scenario",
+            Self::Scenario => "an unedited result of `shrink`",
             Self::Case => "a run that `replay`, `shrink` or `swarm` saved",
             Self::Export(_) => "recognisable as an export in this format",
             Self::Gradescope => "a result that --gradescope wrote",
         };
-        Err(format!(
+        Err(old.refusal(format!(
             "the output would replace this file, which is not {name}"
-        ))
+        )))
     }
 
     /// True if a file with these bytes has this format.
@@ -69,14 +70,43 @@ impl Format {
         match self {
             Self::Svg => is_our_picture(&text),
             Self::Report => is_report(&text),
-            Self::Scenario => {
-                InputKind::of(&text) == Some(InputKind::Scenario)
-                    || is_shrunk_recording(&text, &json())
-            }
+            Self::Scenario => has_its_checksum(&json()),
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
             Self::Export(format) => is_export(format, &text),
         }
+    }
+}
+
+/// Ends the story of a result of `shrink` with a checksum. People write and edit files of the same format, and a
+/// scenario has no field for anything but the run and its texts.
+pub(in crate::cli) fn with_checksum(mut json: Value) -> Value {
+    let checksum = xxh64(json.to_string().as_bytes(), 0) >> u32::BITS;
+    if let Some(story) = story_in(&mut json) {
+        *story = format!("{story}{CHECKSUM_LABEL}{checksum:08x})");
+    }
+    json
+}
+
+fn has_its_checksum(json: &Value) -> bool {
+    let mut bare = json.clone();
+    let Some(story) = story_in(&mut bare) else {
+        return false;
+    };
+    story.truncate(story.rfind(CHECKSUM_LABEL).unwrap_or(story.len()));
+    with_checksum(bare) == *json
+}
+
+/// Returns the story of a scenario or a recording, if it is one text.
+fn story_in(json: &mut Value) -> Option<&mut String> {
+    let path = if is_recording(json) {
+        "/scenario/story"
+    } else {
+        "/story"
+    };
+    match json.pointer_mut(path)? {
+        Value::String(story) => Some(story),
+        _ => None,
     }
 }
 
@@ -105,20 +135,6 @@ fn is_report(text: &str) -> bool {
     // The edition is 0 in the template without a run, which the site's own page may contain.
     let mut editions = text.split(REPORT_RUN).skip(1);
     text.starts_with("<!doctype html>") && editions.any(|edition| !edition.starts_with('0'))
-}
-
-fn is_shrunk_recording(text: &str, json: &Value) -> bool {
-    let Some(fields) = json.as_object() else {
-        return false;
-    };
-    // The page may save the same fields, but in one line.
-    let is_indented = text.lines().next() == Some("{");
-    is_indented
-        && is_recording(json)
-        && json["interventions"].is_array()
-        && fields
-            .keys()
-            .all(|name| SHRUNK_FIELDS.contains(&name.as_str()))
 }
 
 fn is_recording(json: &Value) -> bool {

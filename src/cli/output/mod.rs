@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use same_file::Handle;
 
 use super::{CliError, files};
-pub(super) use format::Format;
+pub(super) use format::{Format, with_checksum};
 pub(super) use stream::is_dash;
 
 /// This many bytes of an existing file are read to find its kind. No recording that we can open is longer.
@@ -25,7 +25,7 @@ const OTHER_PICTURES: [&str; 9] = [
 // The flag `--force`, which every command with an output file has. Clap would print a doc comment in their help.
 #[derive(clap::Args, Clone, Copy, Debug, Default)]
 pub(super) struct Force {
-    /// Let an output replace a file that Raftarium did not write. Inputs stay protected.
+    /// Let an output replace a file that you have written or edited. Inputs stay protected.
     #[arg(long)]
     force: bool,
 }
@@ -41,6 +41,13 @@ pub(super) struct Existing {
     pub(super) bytes: Vec<u8>,
     /// The command's inputs that are this file.
     pub(super) read_as: Vec<PathBuf>,
+}
+
+/// The reason why an output must not replace a file.
+pub(super) struct Refusal {
+    pub(super) reason: String,
+    /// True if an input would be lost, which not even `--force` allows.
+    pub(super) is_final: bool,
 }
 
 /// A file that may be written.
@@ -92,18 +99,17 @@ impl Output {
         Self::optional(file, Format::Svg, inputs, force)
     }
 
-    /// Checks that a file can be written. If it is an input or is not empty, `may_replace` decides. `--force`
-    /// overrules a refusal, except for an input.
+    /// Checks that a file can be written. If it is an input or is not empty, `may_replace` decides.
     pub(super) fn checked_by(
         file: &Path,
         inputs: &[PathBuf],
         force: Force,
-        may_replace: impl FnOnce(&Existing) -> Result<(), String>,
+        may_replace: impl FnOnce(&Existing) -> Result<(), Refusal>,
     ) -> Result<Self, CliError> {
         if let Some(old) = Existing::at(file, inputs)
-            && let Err(reason) = may_replace(&old)
+            && let Err(Refusal { reason, is_final }) = may_replace(&old)
         {
-            if old.is_input() {
+            if is_final {
                 return Err(refusal(file, &reason));
             }
             if !force.is_given() {
@@ -159,6 +165,14 @@ pub(super) fn refuse_dash(option: &str, file: Option<&Path>) -> Result<(), CliEr
 impl Existing {
     pub(super) fn is_input(&self) -> bool {
         !self.read_as.is_empty()
+    }
+
+    /// Returns a refusal to replace this file, which `--force` overrules unless the file is an input.
+    pub(super) fn refusal(&self, reason: impl Into<String>) -> Refusal {
+        Refusal {
+            reason: reason.into(),
+            is_final: self.is_input(),
+        }
     }
 
     /// Returns `None` if writing to `file` can destroy nothing.

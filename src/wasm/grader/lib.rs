@@ -8,7 +8,7 @@
 #![expect(clippy::missing_errors_doc, reason = "every error is a `GradingError`")]
 
 use js_sys::{Error, JSON, Reflect};
-use raftarium::grading::{self, Grading, GradingReport, Sheet};
+use raftarium::grading::{self, Grading, GradingReport, ReasonToKeep, Sheet};
 use raftarium::lesson::{self, Lesson};
 use raftarium::link;
 use raftarium::sim::scenario::{ScenarioError, from_json_of_size};
@@ -88,9 +88,10 @@ impl ClassGrading {
         read_as: Vec<String>,
         is_csv: bool,
         is_json: bool,
-    ) -> Option<String> {
+    ) -> Result<Option<Ts<ReasonToKeep>>, JsError> {
         let format = self.0.format(is_csv, is_json);
-        self.0.may_replace(format, &read_as, bytes).err()
+        let reason = self.0.may_replace(format, &read_as, bytes).err();
+        Ok(reason.as_ref().map(Ts::from_rust).transpose()?)
     }
 
     /// Replays one code, and returns the number of codes that are left.

@@ -32,6 +32,8 @@ struct Regraded {
     line: String,
     /// The number and the list of the marks that only `--force` drops.
     drops: Option<String>,
+    /// The same for the marks that only `--force` changes.
+    changes: Option<String>,
     writes: Vec<String>,
     reports: Vec<String>,
 }
@@ -130,12 +132,13 @@ fn only_force_replaces_a_file_that_the_option_could_not_have_written() {
 }
 
 #[test]
-fn grading_again_carries_no_mark_over_and_drops_one_only_with_force() {
+fn grading_again_carries_no_mark_over_and_drops_or_changes_one_only_with_force() {
     let Cases { code, regraded, .. } = cases();
     for Regraded {
         first,
         mut line,
         drops,
+        changes,
         writes,
         mut reports,
     } in regraded
@@ -144,14 +147,15 @@ fn grading_again_carries_no_mark_over_and_drops_one_only_with_force() {
         if let Some(first) = first {
             assert_ne!(run(folder.path(), &first).status.code(), Some(2), "{first}");
         }
-        if let Some(drops) = drops {
+        if drops.is_some() || changes.is_some() {
             let refusal = assert_refused(folder.path(), &line, "or add --force");
-            for part in [&*drops, "keep them"] {
+            for part in drops.iter().chain(&changes).chain([&"keep them".into()]) {
                 assert!(stderr(&refusal).contains(part), "{line}: {refusal:?}");
             }
             line = forced(&line);
-            reports.push(format!("dropped: {drops}"));
         }
+        reports.extend(drops.map(|drops| format!("dropped: {drops}")));
+        reports.extend(changes.map(|changes| format!("replaced: {changes}")));
         let output = run(folder.path(), &line);
         let warnings = stderr(&output);
         assert_ne!(output.status.code(), Some(2), "{line}\n{warnings}");
@@ -166,6 +170,23 @@ fn grading_again_carries_no_mark_over_and_drops_one_only_with_force() {
             "{line}\n{warnings}"
         );
     }
+}
+
+#[test]
+fn shrink_replaces_its_earlier_output_only_until_that_is_edited() {
+    let shrink = |seed| format!("shrink --seed {seed} --flaw votes-twice --worlds 1 --out out");
+    let folder = folder();
+    let file = folder.path().join("out");
+    run(folder.path(), &shrink(1));
+    let first = fs::read_to_string(&file).unwrap();
+    for (old, new) in [("Breaks", "Mine breaks"), (r#""seed": "#, r#""seed": 1"#)] {
+        fs::write(&file, first.replace(old, new)).unwrap();
+        assert_refused(folder.path(), &shrink(1), "or add --force");
+    }
+    // Git and formatters change only the layout.
+    fs::write(&file, first.replace("\n  ", "\r\n\t")).unwrap();
+    assert_eq!(run(folder.path(), &shrink(2)).status.code(), Some(1));
+    assert_ne!(fs::read_to_string(&file).unwrap(), first);
 }
 
 #[test]
