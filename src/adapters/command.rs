@@ -10,7 +10,7 @@
 //! A *doubt* says that a line may not mean what it says. Errors, warnings and doubts are *findings*. The *copy* is the
 //! notes with a picture in place of each block. All files are reached through the [`Host`].
 
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -22,8 +22,8 @@ use super::out::{ImageSettings, ImageStyle, PageImages};
 use super::pages::page::NotesPage;
 use super::pages::tag_mistakes::check_page;
 use super::report::{NotesReport, PageSettings};
-use super::sources::{self, NotesFile};
-use super::{AdapterError, Host, Verdict, live, mdbook};
+use super::sources::{self, NotesFile, Sources};
+use super::{AdapterError, Host, Verdict, left_out, live, mdbook};
 use crate::story::Layout;
 use crate::text::translation::Language;
 
@@ -33,13 +33,14 @@ const HUGO_MOVES_PAGES: &str = "Hugo moves this page away from its pictures. Add
 #[derive(Args)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub struct Options {
-    /// Markdown and HTML files, or folders that hold them.
+    /// Markdown and HTML files, or folders that hold them. With --out, also any other file to copy.
     #[arg(required_unless_present = "mdbook", value_name = "PATH")]
     paths: Vec<PathBuf>,
     /// Print the blocks and the findings as JSON.
     #[arg(long)]
     json: bool,
-    /// Write a copy of the notes into this folder, with an SVG picture in place of each block.
+    /// Write a copy of the notes into this folder, with an SVG picture in place of each block. It leaves out
+    /// files that are hidden, ignored by Git or outside the notes, unless you name them.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Draw the answers of every table and question, as for a sheet of solutions.
@@ -60,7 +61,7 @@ pub struct Options {
     /// The address at which your site serves the folder of --out, such as `/`. Hugo needs it.
     #[arg(long, value_name = "ADDRESS", requires = "out")]
     image_prefix: Option<String>,
-    /// Let an output replace a file that Raftarium did not write. Inputs stay protected.
+    /// Let an output replace a file that you have written or edited. Inputs stay protected.
     #[arg(long)]
     force: bool,
     /// Act as a preprocessor of mdBook.
@@ -120,13 +121,16 @@ fn check_notes(
         let reason = "this output cannot be printed; give a name instead of -";
         return Err(AdapterError::option("--out", reason));
     }
-    let sources = sources::list(host, &options.paths)?;
+    let sources = sources::list(host, &options.paths, options.out.is_some())?;
     let mut report = NotesReport::default();
     let mut copy = NotesCopy::default();
-    for source in &sources {
-        check_file(host, source, options, &mut report, &mut copy)?;
+    for source in &sources.files {
+        check_file(host, source, &sources, options, &mut report, &mut copy)?;
     }
     print_findings(&report, options, out)?;
+    if let Some(line) = left_out::summary(&sources) {
+        print_remark(host, &line, options, out)?;
+    }
     // A check that found nothing must not look like a pass.
     if report.has_checked_nothing() {
         return Err(nothing_found(&options.paths));
@@ -134,7 +138,10 @@ fn check_notes(
     let mut summary = report.summary();
     if let Some(folder) = &options.out {
         if report.error_count() == 0 {
-            copy.write(host, folder, &sources, options.foreign_files())?;
+            let fates = copy.write(host, folder, &sources, options.foreign_files())?;
+            for line in fates.lines() {
+                print_remark(host, &line, options, out)?;
+            }
             summary = format!("{summary} The copy is in {}.", folder.display());
         } else {
             summary += " No copy was written.";
@@ -160,6 +167,20 @@ fn print_findings(
     Ok(())
 }
 
+/// Prints a line about the copy's files. With `--json`, it goes to the standard error.
+fn print_remark(
+    host: &dyn Host,
+    line: &str,
+    options: &Options,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    if options.json {
+        writeln!(host.standard_error(), "{line}")
+    } else {
+        writeln!(out, "{line}")
+    }
+}
+
 fn nothing_found(paths: &[PathBuf]) -> AdapterError {
     let reason = "no story or table was found; they are code blocks marked `raft-story` or `raft-logs`, or tags of those names";
     let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
@@ -170,6 +191,7 @@ fn nothing_found(paths: &[PathBuf]) -> AdapterError {
 fn check_file(
     host: &dyn Host,
     source: &NotesFile,
+    sources: &Sources,
     options: &Options,
     report: &mut NotesReport,
     copy: &mut NotesCopy,
@@ -194,6 +216,7 @@ fn check_file(
     };
     // The rest makes the copy. A tag such as `<raft-cluster>` cannot become a picture, and may need a warning.
     live::tags::warn_in_copy(&page, &name, report);
+    left_out::warn_of_references(&page, source, sources, report);
     if page.blocks.is_empty() {
         copy.add_unchanged(source);
         return Ok(());

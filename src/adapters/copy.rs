@@ -1,14 +1,14 @@
 //! Writes the copy of the notes. It replaces only files that an earlier copy wrote, and that are unchanged since.
 //!
 //! With `--out site`, the page `week1.md` becomes `site/week1.md` and pictures such as `site/raft-week1.md-1.svg`. The
-//! *manifest* in that folder records a checksum for each written file, by which the next run recognises the file.
+//! *manifest* in that folder records each written file's source, and a checksum by which the next run recognises the file.
 
 use std::collections::BTreeSet;
-use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use super::manifest::{Checksums, CopyManifest, MANIFEST};
-use super::sources::NotesFile;
+use super::leftovers::{Fates, Leftovers};
+use super::manifest::{Checksums, CopyManifest, MANIFEST, Origin};
+use super::sources::{NotesFile, Sources};
 use super::{AdapterError, Host, PathKind};
 
 const FOREIGN_FILE: &str = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
@@ -30,6 +30,7 @@ pub(super) enum ForeignFiles {
 struct CopiedFile {
     /// The path within the copy.
     relative: PathBuf,
+    origin: Origin,
     contents: CopiedContents,
 }
 
@@ -54,6 +55,7 @@ impl NotesCopy {
     pub(super) fn add_unchanged(&mut self, source: &NotesFile) {
         self.files.push(CopiedFile {
             relative: source.relative.clone(),
+            origin: source.origin.clone(),
             contents: CopiedContents::SameAs(source.path.clone()),
         });
     }
@@ -62,61 +64,87 @@ impl NotesCopy {
     pub(super) fn add_page(&mut self, source: &NotesFile, bytes: Vec<u8>) {
         self.files.push(CopiedFile {
             relative: source.relative.clone(),
+            origin: source.origin.clone(),
             contents: CopiedContents::New(bytes),
         });
     }
 
-    /// Adds a picture, at a path within the copy.
-    pub(super) fn add_image(&mut self, relative: &Path, svg: &str) {
+    /// Adds a picture of a page, at a path within the copy.
+    pub(super) fn add_image(&mut self, source: &NotesFile, relative: &Path, svg: &str) {
         self.files.push(CopiedFile {
             relative: relative.into(),
+            origin: source.origin.clone(),
             contents: CopiedContents::New(svg.into()),
         });
     }
 
-    /// Checks all files before it writes the first. A file that is already right is left alone.
+    /// Checks all files before it changes the first. A file that is already right is left alone.
     pub(super) fn write(
         &self,
         host: &dyn Host,
         folder: &Path,
-        sources: &[NotesFile],
+        sources: &Sources,
         foreign_files: ForeignFiles,
-    ) -> Result<(), AdapterError> {
-        self.check_names(host, folder, sources)?;
+    ) -> Result<Fates, AdapterError> {
+        let originals: BTreeSet<PathBuf> = (sources.files.iter())
+            .filter_map(|source| host.canonical(&source.path).ok())
+            .collect();
+        let names = self.checked_names(host, folder, &originals)?;
         let mut manifest = CopyManifest::of(host, folder);
+        let mut current = Vec::new();
         let mut outdated = Vec::new();
         for file in &self.files {
             let checksums = file.checksums(host)?;
             let target = folder.join(&file.relative);
             match file.compare_with(host, &target, &checksums, &manifest)? {
-                Target::UpToDate => manifest.record(&file.relative, &checksums),
+                Target::UpToDate => current.push((file, checksums)),
                 Target::Foreign if foreign_files == ForeignFiles::Keep => {
                     return Err(AdapterError::file(&target, FOREIGN_FILE));
                 }
                 Target::Foreign | Target::Replaceable => outdated.push((file, checksums)),
             }
         }
-        let written = write_files(host, &outdated, folder, &mut manifest);
+
+        let manifest_file = folder.join(MANIFEST);
+        host.make_folder_for(&manifest_file)?;
+        let canonical = host
+            .canonical(&folder.join("."))
+            .map_err(|error| AdapterError::unwritten(folder, &error))?;
+        for (file, checksums) in current {
+            manifest.record_with_origin(&canonical, &file.relative, &checksums, &file.origin);
+        }
+        let leftovers = Leftovers {
+            host,
+            folder: &canonical,
+            sources,
+            written: &names,
+            originals: &originals,
+        };
+        // Deleting comes first, because a new folder may need the name of a withdrawn file.
+        let fates = leftovers.tidy(&mut manifest).and_then(|fates| {
+            for (file, checksums) in outdated {
+                file.write_into(host, folder)?;
+                manifest.record_with_origin(&canonical, &file.relative, &checksums, &file.origin);
+            }
+            Ok(fates)
+        });
         // Even after an error, the next run must recognise the files that were written.
-        let saved = host.save(&folder.join(MANIFEST), manifest.to_json().as_bytes());
-        written.and(saved)
+        let saved = host.save(&manifest_file, manifest.to_json().as_bytes());
+        fates.and_then(|fates| saved.map(|()| fates))
     }
 
-    /// Fails if a file would replace another of the copy, or a source. `--force` allows neither.
-    fn check_names(
+    /// Returns the files' paths within the copy. Fails if a file would replace another of the copy, or one of the
+    /// `originals`. `--force` allows neither.
+    fn checked_names(
         &self,
         host: &dyn Host,
         folder: &Path,
-        sources: &[NotesFile],
-    ) -> Result<(), AdapterError> {
-        let originals: BTreeSet<PathBuf> = sources
-            .iter()
-            .filter_map(|source| host.canonical(&source.path).ok())
-            .collect();
+        originals: &BTreeSet<PathBuf>,
+    ) -> Result<BTreeSet<&Path>, AdapterError> {
         let mut names = BTreeSet::new();
         for file in &self.files {
             let target = folder.join(&file.relative);
-            if !names.insert(&file.relative) {
+            if !names.insert(file.relative.as_path()) {
                 let reason =
                     "a picture would get the name of this file of the notes; rename that file";
                 return Err(AdapterError::file(&target, reason));
@@ -129,7 +157,7 @@ impl NotesCopy {
                 return Err(AdapterError::file(&target, reason));
             }
         }
-        Ok(())
+        Ok(names)
     }
 }
 
@@ -137,7 +165,7 @@ impl CopiedFile {
     fn checksums(&self, host: &dyn Host) -> Result<Checksums, AdapterError> {
         match &self.contents {
             CopiedContents::New(bytes) => Ok(Checksums::of(bytes.as_slice())?),
-            CopiedContents::SameAs(source) => checksums_of_file(host, source),
+            CopiedContents::SameAs(source) => Checksums::of_file(host, source),
         }
     }
 
@@ -174,20 +202,6 @@ impl CopiedFile {
     }
 }
 
-/// Writes the files until one fails, and records each in the manifest.
-fn write_files(
-    host: &dyn Host,
-    files: &[(&CopiedFile, Checksums)],
-    folder: &Path,
-    manifest: &mut CopyManifest,
-) -> Result<(), AdapterError> {
-    for (file, checksums) in files {
-        file.write_into(host, folder)?;
-        manifest.record(&file.relative, checksums);
-    }
-    Ok(())
-}
-
 /// Returns nothing if the file is missing or empty, and so has nothing to lose.
 fn checksums_of_existing(host: &dyn Host, path: &Path) -> Result<Option<Checksums>, AdapterError> {
     match host.inspect(path) {
@@ -196,13 +210,7 @@ fn checksums_of_existing(host: &dyn Host, path: &Path) -> Result<Option<Checksum
                 "this is no ordinary file, but the copy needs its name; give --out another folder";
             Err(AdapterError::file(path, reason))
         }
-        Ok(PathKind::File { bytes }) if bytes > 0 => Ok(Some(checksums_of_file(host, path)?)),
+        Ok(PathKind::File { bytes }) if bytes > 0 => Ok(Some(Checksums::of_file(host, path)?)),
         _ => Ok(None),
     }
-}
-
-fn checksums_of_file(host: &dyn Host, path: &Path) -> Result<Checksums, AdapterError> {
-    host.open(path)
-        .and_then(|file| Checksums::of(BufReader::new(file)))
-        .map_err(|error| AdapterError::unread(path, &error))
 }

@@ -46,6 +46,12 @@ pub trait Host {
     /// Like [`write`](Self::write), with the contents and the permissions of a file of any size.
     fn copy(&self, source: &Path, target: &Path) -> io::Result<()>;
 
+    /// Deletes a file.
+    fn remove_file(&self, file: &Path) -> io::Result<()>;
+
+    /// Deletes a folder, and fails unless it is empty.
+    fn remove_empty_folder(&self, folder: &Path) -> io::Result<()>;
+
     /// Runs `rsvg-convert` with a picture as its input, and returns its output, unless it is missing or fails.
     fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>>;
 
@@ -92,7 +98,7 @@ impl dyn Host + '_ {
             .map_err(|error| AdapterError::unwritten(target, &error))
     }
 
-    fn make_folder_for(&self, file: &Path) -> Result<(), AdapterError> {
+    pub(super) fn make_folder_for(&self, file: &Path) -> Result<(), AdapterError> {
         match file.parent() {
             Some(folder) if folder != Path::new("") => self
                 .make_folder(folder)

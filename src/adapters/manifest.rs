@@ -1,49 +1,121 @@
-//! The *manifest* lists the files that `raftarium notes --out` has written into a folder, as a JSON object from paths to
-//! checksums. A later run may replace a file that still has its checksum, because the author has not edited it.
+//! The *manifest* lists the files that `raftarium notes --out` has written into a folder, as a JSON object with an entry
+//! for each path. A later run may replace or delete a file that still has its checksum, because the author has not
+//! edited it.
 
 use std::collections::BTreeMap;
-use std::io::{self, BufRead};
+use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
+use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::Xxh64;
 
-use super::Host;
+use super::{AdapterError, Host};
 
 /// The name of the list, in the folder of the copy.
 pub(super) const MANIFEST: &str = ".raftarium-notes";
 
 /// The files that runs have written into one folder.
 pub(super) struct CopyManifest {
-    /// The checksum of each file, by its path in the folder.
-    checksums: BTreeMap<String, String>,
+    /// The entry of each file, by its path in the folder.
+    entries: BTreeMap<String, Entry>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+enum Entry {
+    /// The paths of the [`Origin`] are relative to the copy, so that they hold in every checkout.
+    WithOrigin {
+        checksum: String,
+        source: String,
+        root: String,
+    },
+    /// The only form that older versions wrote.
+    Checksum(String),
+}
+
+/// The place from which a file of the copy came, as absolute paths.
+#[derive(Clone)]
+pub(super) struct Origin {
+    /// The file that was copied, or a picture's page.
+    pub(super) source: PathBuf,
+    /// The folder within which the source must not become private: the private file or folder that the user has named,
+    /// or else the folder that holds all notes.
+    pub(super) root: PathBuf,
+}
+
+impl Origin {
+    /// Returns the origin after the root has moved, so that the source has this path.
+    pub(super) fn moved_to(&self, source: PathBuf) -> Self {
+        let depth = self.source.ancestors().position(|path| path == self.root);
+        let root = depth.and_then(|depth| source.ancestors().nth(depth));
+        let root = root.unwrap_or(&source).to_owned();
+        Self { source, root }
+    }
 }
 
 impl CopyManifest {
     /// Reads a folder's list. If it is missing or damaged, no file counts as ours.
     pub(super) fn of(host: &dyn Host, folder: &Path) -> Self {
         let json = host.read(&folder.join(MANIFEST)).unwrap_or_default();
-        let checksums = serde_json::from_slice(&json).unwrap_or_default();
-        Self { checksums }
+        let entries = serde_json::from_slice(&json).unwrap_or_default();
+        Self { entries }
     }
 
     pub(super) fn files(&self) -> impl Iterator<Item = PathBuf> {
-        self.checksums.keys().map(PathBuf::from)
+        self.entries.keys().map(PathBuf::from)
     }
 
     /// True if a run wrote these contents into this file. `record` stores the checksum without carriage returns, but a
     /// manifest from an older version of Raftarium has the exact one, so either counts.
     pub(super) fn lists(&self, relative: &Path, contents: &Checksums) -> bool {
-        let recorded = self.checksums.get(&key_of(relative));
-        recorded == Some(&contents.without_returns) || recorded == Some(&contents.exact)
+        self.entries.get(&key_of(relative)).is_some_and(|entry| {
+            let (Entry::WithOrigin { checksum, .. } | Entry::Checksum(checksum)) = entry;
+            *checksum == contents.without_returns || *checksum == contents.exact
+        })
+    }
+
+    /// Returns a file's origin, if it is recorded. `folder` is the canonical path of the copy.
+    pub(super) fn origin(&self, folder: &Path, relative: &Path) -> Option<Origin> {
+        let Entry::WithOrigin { source, root, .. } = self.entries.get(&key_of(relative))? else {
+            return None;
+        };
+        Some(Origin {
+            source: resolved(folder, source)?,
+            root: resolved(folder, root)?,
+        })
     }
 
     pub(super) fn record(&mut self, relative: &Path, contents: &Checksums) {
-        let checksum = contents.without_returns.clone();
-        self.checksums.insert(key_of(relative), checksum);
+        let entry = Entry::Checksum(contents.without_returns.clone());
+        self.entries.insert(key_of(relative), entry);
+    }
+
+    /// Like `record`, with the origin if a relative path leads there. `folder` is the canonical path of the copy.
+    pub(super) fn record_with_origin(
+        &mut self,
+        folder: &Path,
+        relative: &Path,
+        contents: &Checksums,
+        origin: &Origin,
+    ) {
+        let paths = route(folder, &origin.source).zip(route(folder, &origin.root));
+        let Some((source, root)) = paths else {
+            return self.record(relative, contents);
+        };
+        let entry = Entry::WithOrigin {
+            checksum: contents.without_returns.clone(),
+            source,
+            root,
+        };
+        self.entries.insert(key_of(relative), entry);
+    }
+
+    pub(super) fn forget(&mut self, relative: &Path) {
+        self.entries.remove(&key_of(relative));
     }
 
     pub(super) fn to_json(&self) -> String {
-        serde_json::to_string_pretty(&self.checksums).expect("it has only strings")
+        serde_json::to_string_pretty(&self.entries).expect("it has only strings")
     }
 }
 
@@ -55,6 +127,12 @@ pub(super) struct Checksums {
 }
 
 impl Checksums {
+    pub(super) fn of_file(host: &dyn Host, path: &Path) -> Result<Self, AdapterError> {
+        host.open(path)
+            .and_then(|file| Self::of(BufReader::new(file)))
+            .map_err(|error| AdapterError::unread(path, &error))
+    }
+
     /// Reads in pieces, because notes may include videos.
     pub(super) fn of(mut reader: impl BufRead) -> io::Result<Self> {
         let mut exact = Xxh64::new(0);
@@ -79,6 +157,30 @@ impl Checksums {
 }
 
 /// Spells a path in the same way on every system.
-fn key_of(relative: &Path) -> String {
+pub(super) fn key_of(relative: &Path) -> String {
     relative.to_string_lossy().replace('\\', "/")
+}
+
+/// Returns the path to which a route such as `../a/b.md` leads from a folder, unless it climbs above that path's start.
+pub(super) fn resolved(folder: &Path, route: &str) -> Option<PathBuf> {
+    let mut path = folder.to_owned();
+    for name in route.split('/') {
+        match name {
+            "" | "." => {}
+            ".." => path = path.parent()?.to_owned(),
+            _ => path.push(name),
+        }
+    }
+    Some(path)
+}
+
+/// Returns the route from a folder to a path, unless they are on two drives or a name is not Unicode.
+fn route(folder: &Path, path: &Path) -> Option<String> {
+    let mut parents = folder.ancestors().filter(|parent| *parent != Path::new(""));
+    let steps_up = parents.position(|parent| path.starts_with(parent))?;
+    let mut names = vec![".."; steps_up];
+    for name in path.strip_prefix(folder.ancestors().nth(steps_up)?).ok()? {
+        names.push(name.to_str()?);
+    }
+    Some(names.join("/"))
 }

@@ -12,9 +12,10 @@
 //! | `command` | `raftarium notes` and its flags |
 //! | `mdbook`, `pandoc`, `markdown_it` | the adapters for those tools |
 //! | `sources`, `walk` | list and read the author's files |
+//! | `private`, `git_rules`, `left_out` | find and report the files that `--out` must not publish |
 //! | `pages` | finds the blocks in Markdown and HTML |
 //! | `report` | checks and draws each block, and collects the findings |
-//! | `out`, `copy`, `manifest` | draw the images for `--out`, and write the copy |
+//! | `out`, `copy`, `manifest`, `leftovers` | draw the images for `--out`, write the copy, and delete its withdrawn files |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
 //! | `live` | connects a page to the script for "Take over" and for tags |
 //! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
@@ -24,7 +25,10 @@ mod assets;
 pub mod command;
 mod copy;
 pub mod error;
+mod git_rules;
 mod host;
+mod left_out;
+mod leftovers;
 mod live;
 mod manifest;
 pub mod markdown_it;
@@ -33,6 +37,7 @@ mod origins;
 mod out;
 mod pages;
 pub mod pandoc;
+mod private;
 mod report;
 mod sources;
 mod walk;

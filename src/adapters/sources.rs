@@ -6,12 +6,14 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 
+use super::manifest::Origin;
 use super::pages::encoding::PageEncoding;
 use super::pages::page::NotesPage;
 use super::pages::tag_mistakes::TagSyntax;
 use super::pages::{html, markdown};
+use super::private::{LeftOut, PrivacyCheck};
 use super::walk::FolderWalk;
 use super::{AdapterError, Host, PathKind};
 
@@ -23,12 +25,23 @@ const PAGE_MILLION_SIGNS_MAX: usize = 3;
 const MARKDOWN: [&str; 7] = ["md", "markdown", "mdown", "mkd", "mdx", "qmd", "rmd"];
 const HTML: [&str; 3] = ["html", "htm", "xhtml"];
 
+/// The files that the arguments name or contain.
+pub(super) struct Sources {
+    /// The absolute path of the nearest folder that holds all arguments.
+    pub(super) base: PathBuf,
+    /// Each file once, in the order of the paths.
+    pub(super) files: Vec<NotesFile>,
+    /// The private files and folders, with their paths below the base.
+    pub(super) left_out: Vec<LeftOut>,
+}
+
 /// One of the author's files: a page, or anything else that the copy needs.
 pub(super) struct NotesFile {
     /// The path as the author would write it.
     pub(super) path: PathBuf,
     /// The path in the copy, which begins at the nearest folder that holds all sources.
     pub(super) relative: PathBuf,
+    pub(super) origin: Origin,
 }
 
 impl NotesFile {
@@ -78,35 +91,88 @@ impl NotesFile {
     }
 }
 
-/// Returns each file that the arguments name or contain, once and in the order of the paths.
+/// Lists the files of the arguments. The list for a copy lacks the private files, and an argument may be any file.
 ///
 /// For example, `course/one/a.md` and `course/two` have the base `course`. So the copy has `one/a.md` and `two/…`.
-pub(super) fn list(host: &dyn Host, arguments: &[PathBuf]) -> Result<Vec<NotesFile>, AdapterError> {
-    // Two arguments may reach the same file by different paths. The first spelling is kept for messages.
-    let mut by_absolute_path = BTreeMap::new();
-    // The base is the nearest folder that holds all arguments so far.
-    let mut base: Option<PathBuf> = None;
-    let mut walk = FolderWalk::new(host);
+pub(super) fn list(
+    host: &dyn Host,
+    arguments: &[PathBuf],
+    is_for_copy: bool,
+) -> Result<Sources, AdapterError> {
+    let mut folders = Vec::new();
     for argument in arguments {
-        let folder = folder_of(host, argument)?;
-        let absolute_folder =
-            absolute(host, folder).map_err(|error| AdapterError::unread(argument, &error))?;
-        for path in walk.files_at(argument)? {
-            let absolute_path = absolute_folder.join(relative_to(folder, &path));
-            by_absolute_path.entry(absolute_path).or_insert(path);
-        }
-        base = match base {
-            None => Some(absolute_folder),
-            Some(so_far) => Some(common_folder(&so_far, &absolute_folder, argument)?),
+        folders.push(folder_of(host, argument, is_for_copy)?);
+    }
+    let places = places_of(host, &folders)?;
+    let mut base = places.first().cloned().unwrap_or_default();
+    for (place, argument) in places.iter().zip(arguments) {
+        base = common_folder(&base, place, argument)?;
+    }
+
+    // Two arguments may reach the same file by different paths. The first spelling is kept for messages.
+    let mut files = BTreeMap::new();
+    let mut left_out = BTreeMap::new();
+    let mut named = Vec::new();
+    let mut walk = FolderWalk::new(host, is_for_copy);
+    let mut privacy = PrivacyCheck::new(host);
+    for ((argument, folder), place) in arguments.iter().zip(folders).zip(places) {
+        let absolute = |path: &Path| -> PathBuf {
+            let components = place
+                .components()
+                .chain(relative_to(folder, path).components());
+            components.collect()
         };
+        let own = absolute(argument);
+        let is_private = is_for_copy && privacy.within(&base, &own)?.is_some();
+        let root = if is_private { &own } else { &base };
+        for path in walk.files_at(argument)? {
+            let source = absolute(&path);
+            let relative = relative_to(&base, &source).to_owned();
+            let root = root.clone();
+            files.entry(relative.clone()).or_insert(NotesFile {
+                path,
+                relative,
+                origin: Origin { source, root },
+            });
+        }
+        for mut entry in walk.left_out.drain(..) {
+            entry.path = relative_to(&base, &absolute(&entry.path)).into();
+            left_out.insert(entry.path.clone(), entry);
+        }
+        named.push(own);
     }
-    let base = base.unwrap_or_default();
-    let mut files = Vec::new();
-    for (absolute_path, path) in by_absolute_path {
-        let relative = relative_to(&base, &absolute_path);
-        files.push(NotesFile { path, relative });
+    left_out.retain(|path, _| !files.contains_key(path) && !named.contains(&base.join(path)));
+    Ok(Sources {
+        base,
+        files: files.into_values().collect(),
+        left_out: left_out.into_values().collect(),
+    })
+}
+
+/// Returns the absolute path of each folder. A link within another of these folders keeps its place there, because the
+/// pages refer to that place.
+fn places_of(host: &dyn Host, folders: &[&Path]) -> Result<Vec<PathBuf>, AdapterError> {
+    let mut real_paths = Vec::new();
+    for folder in folders {
+        let real = absolute(host, folder).map_err(|error| AdapterError::unread(folder, &error))?;
+        real_paths.push(real);
     }
-    Ok(files)
+    let place_below = |outer: &Path, folder: &Path| {
+        let real = absolute(host, outer).ok()?;
+        let rest = relative_to(outer, folder).components();
+        let leads_down = rest
+            .clone()
+            .all(|name| matches!(name, Component::Normal(_)));
+        (leads_down && real_paths.contains(&real)).then(|| real.components().chain(rest).collect())
+    };
+    let places = folders.iter().zip(&real_paths).map(|(folder, real)| {
+        let parents = folder.ancestors().skip(1);
+        let outermost = parents
+            .filter_map(|outer| place_below(outer, folder))
+            .last();
+        outermost.unwrap_or_else(|| real.clone())
+    });
+    Ok(places.collect())
 }
 
 /// Gives an error to each block with a character beyond ASCII, which could be drawn wrongly in an unknown encoding.
@@ -128,10 +194,9 @@ fn absolute(host: &dyn Host, folder: &Path) -> io::Result<PathBuf> {
     host.canonical(folder)
 }
 
-fn relative_to(folder: &Path, file: &Path) -> PathBuf {
+fn relative_to<'a>(folder: &Path, file: &'a Path) -> &'a Path {
     file.strip_prefix(folder)
         .expect("the folder holds the file")
-        .into()
 }
 
 /// Returns the nearest folder that holds both folders. If there is none, the error names `argument`.
@@ -146,15 +211,19 @@ fn common_folder(one: &Path, other: &Path, argument: &Path) -> Result<PathBuf, A
     }
 }
 
-/// Returns a folder itself, or the folder of a page. Any other argument is an error.
-fn folder_of<'a>(host: &dyn Host, argument: &'a Path) -> Result<&'a Path, AdapterError> {
+/// Returns a folder itself, or the folder of a file. Only a copy has a use for a file that is no page.
+fn folder_of<'a>(
+    host: &dyn Host,
+    argument: &'a Path,
+    is_for_copy: bool,
+) -> Result<&'a Path, AdapterError> {
     let kind = host
         .inspect(argument)
         .map_err(|error| AdapterError::unread(argument, &error))?;
     if kind == PathKind::Folder {
         return Ok(argument);
     }
-    if reader_for(argument).is_none() {
+    if !is_for_copy && reader_for(argument).is_none() {
         let reason = "this is not Markdown or HTML, by its name; for a file with one story or table, use `story` or `figure`";
         return Err(AdapterError::file(argument, reason));
     }

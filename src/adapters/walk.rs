@@ -2,13 +2,15 @@
 //!
 //! - the folders of tools, such as `.git` and `node_modules`;
 //! - the files that an earlier `--out` wrote into the notes. After `raftarium notes . --out site`, the *manifest*
-//!   `site/.raftarium-notes` lists them, so that a second run does not copy them to `site/site`.
+//!   `site/.raftarium-notes` lists them, so that a second run does not copy them to `site/site`;
+//! - the private files, if the list is for a copy.
 
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use super::manifest::{CopyManifest, MANIFEST};
+use super::private::{LeftOut, PrivacyCheck};
 use super::{AdapterError, Host, PathKind};
 
 /// Tools keep their own data under these names.
@@ -23,27 +25,37 @@ pub(super) struct FolderWalk<'a> {
     earlier_copies: BTreeSet<PathBuf>,
     /// The canonical paths of the folders that are being listed, from the outermost.
     open_folders: Vec<PathBuf>,
+    /// The check for private files, if they are to be left out.
+    privacy: Option<PrivacyCheck<'a>>,
+    /// The private files and folders that were met, until the caller takes them.
+    pub(super) left_out: Vec<LeftOut>,
 }
 
 impl<'a> FolderWalk<'a> {
-    pub(super) fn new(host: &'a dyn Host) -> Self {
+    pub(super) fn new(host: &'a dyn Host, is_for_copy: bool) -> Self {
         Self {
             host,
             earlier_copies: BTreeSet::new(),
             open_folders: Vec::new(),
+            privacy: is_for_copy.then(|| PrivacyCheck::new(host)),
+            left_out: Vec::new(),
         }
     }
 
-    /// Returns a file itself, or the files below a folder. The user has named this folder, so it is searched even if it
-    /// belongs to a tool or is a copy.
+    /// Returns a file itself, or the files below a folder. The user has named this root, so it is taken even if it is
+    /// private, belongs to a tool or is a copy.
     pub(super) fn files_at(&mut self, root: &Path) -> Result<Vec<PathBuf>, AdapterError> {
         match self.host.inspect(root) {
-            Ok(PathKind::Folder) => self.files_in_folder(root),
-            _ => self.files_in_entry(root),
+            Ok(PathKind::Folder) => self.files_in_folder(root, root),
+            _ => self.files_in_entry(root, root),
         }
     }
 
-    fn files_in_folder(&mut self, folder: &Path) -> Result<Vec<PathBuf>, AdapterError> {
+    fn files_in_folder(
+        &mut self,
+        root: &Path,
+        folder: &Path,
+    ) -> Result<Vec<PathBuf>, AdapterError> {
         let unread = |error| AdapterError::unread(folder, &error);
         let mut files = Vec::new();
         let canonical = self.host.canonical(folder).map_err(unread)?;
@@ -57,29 +69,42 @@ impl<'a> FolderWalk<'a> {
         self.open_folders.push(canonical);
         for name in names {
             if !SKIPPED.iter().any(|skipped| name == *skipped) {
-                files.extend(self.files_in_entry(&folder.join(name))?);
+                files.extend(self.files_in_entry(root, &folder.join(name))?);
             }
         }
         self.open_folders.pop();
         Ok(files)
     }
 
-    fn files_in_entry(&mut self, path: &Path) -> Result<Vec<PathBuf>, AdapterError> {
-        match self.host.inspect(path) {
-            Ok(PathKind::File { .. }) if !self.earlier_copies.contains(path) => {
-                Ok(vec![path.into()])
-            }
-            Ok(PathKind::Folder) if !self.is_cache(path) => {
-                for file in CopyManifest::of(self.host, path).files() {
-                    self.earlier_copies.insert(path.join(file));
-                }
-                self.files_in_folder(path)
-            }
-            Ok(_) => Ok(Vec::new()),
+    fn files_in_entry(&mut self, root: &Path, path: &Path) -> Result<Vec<PathBuf>, AdapterError> {
+        let is_folder = match self.host.inspect(path) {
+            Ok(PathKind::File { .. }) if !self.earlier_copies.contains(path) => false,
+            Ok(PathKind::Folder) if !self.is_cache(path) => true,
+            Ok(_) => return Ok(Vec::new()),
             // A link that leads nowhere hides no notes. Emacs makes such links for its locks.
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
-            Err(error) => Err(AdapterError::unread(path, &error)),
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+            Err(error) => return Err(AdapterError::unread(path, &error)),
+        };
+        if let Some(check) = &mut self.privacy
+            && let Some(privacy) = check.within(root, path)?
+        {
+            // Git often ignores the copy itself, which the author does not miss.
+            if !self.host.exists(&path.join(MANIFEST)) {
+                self.left_out.push(LeftOut {
+                    path: path.into(),
+                    is_folder,
+                    privacy,
+                });
+            }
+            return Ok(Vec::new());
         }
+        if !is_folder {
+            return Ok(vec![path.into()]);
+        }
+        for file in CopyManifest::of(self.host, path).files() {
+            self.earlier_copies.insert(path.join(file));
+        }
+        self.files_in_folder(root, path)
     }
 
     fn is_cache(&self, folder: &Path) -> bool {

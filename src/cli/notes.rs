@@ -95,6 +95,14 @@ impl Host for NativeHost {
         replace::write(target, &mut contents, Some(permissions))
     }
 
+    fn remove_file(&self, file: &Path) -> io::Result<()> {
+        fs::remove_file(file)
+    }
+
+    fn remove_empty_folder(&self, folder: &Path) -> io::Result<()> {
+        fs::remove_dir(folder)
+    }
+
     fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>> {
         let mut converter = Command::new("rsvg-convert")
             .args(arguments)

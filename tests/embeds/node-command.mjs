@@ -17,17 +17,26 @@ const FILES = {
   "notes/old.html": Buffer.from("<p>café</p><raft-logs>a: 1</raft-logs>", "latin1"),
   "notes/video.bin": Buffer.alloc(200_000, "a\r\n\0"),
   "notes/node_modules/skipped.md": "~~~raft-logs\n?\n~~~\n",
+  "notes/.env": "TOKEN=made-up",
+  "notes/.gitignore": "*.csv\r\n/solutions/\r\n",
+  "notes/grades.csv": "Ann,10",
+  "notes/solutions/one.md": PAGE,
+  "notes/links.md": "[Grades](grades.csv)",
+  "course/lecture.md": PAGE,
+  "course/old/exam.md": PAGE,
   "one.md": PAGE,
   "false.md": PAGE.replace("A wins", "A is leader"),
   "invalid.md": "~~~raft-logs\n?\n~~~\n",
   "empty.md": "",
   "edited/one.md": "My own words",
 };
-const LINKS = { "notes/circle": ".", "notes/broken.md": "nowhere", "linked/one.md": "../false.md" };
+const LINKS = { "notes/circle": ".", "notes/broken.md": "nowhere", "notes/outside.md": "../one.md", "linked/one.md": "../false.md" };
 /** The arguments of `notes`, by their exit status. They run in this order, in one folder. */
 const CALLS = [
   [0, "notes --json"],
   [0, "notes --out copy"],
+  [0, "notes notes/solutions notes/.env --out copy --json"],
+  [0, "course --out published"],
   [0, "one.md --out notes/inner --lang zh-Hans --answers"],
   [0, "one.md --out notes/inner --layout slide --theme dark"],
   [0, "one.md --out linked --force"],
@@ -65,6 +74,9 @@ export function matchesProgram(command, folder) {
   for (const [status, line] of CALLS) {
     compare(status, ["notes", ...line.split(" ")]);
   }
+  for (const place of [native, node]) fs.rmSync(join(place, "course/old"), { recursive: true });
+  compare(0, ["notes", "course", "--out", "published"]);
+  assert.ok(!fs.existsSync(join(node, "published/old")) && !fs.existsSync(join(node, "copy/grades.csv")));
   for (const renderer of ["html", "epub"]) {
     // Without this setting, only the npm package has a script to supply.
     const config = { book: { language: "zh-CN" }, preprocessor: { raftarium: { script: "/raftarium.js" } } };

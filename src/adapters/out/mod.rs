@@ -148,7 +148,7 @@ impl<'a> PageImages<'a> {
         // Jekyll publishes no file whose name begins with `_`, as that of a page may.
         let name = format!("raft-{page_name}-{}{suffix}.svg", self.number);
         let file = page.with_file_name(&name);
-        self.copy.add_image(&file, &image.svg);
+        self.copy.add_image(self.source, &file, &image.svg);
         match self.settings.prefix {
             Some(prefix) => address_below(prefix, &file),
             None => address_below(".", Path::new(&name)),

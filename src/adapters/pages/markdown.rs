@@ -86,7 +86,7 @@ fn unmask_broken_clusters(page: &mut [u8], text: &str, events: &[MarkdownEvent])
 }
 
 /// Parses the text after the front matter. The ranges refer to the whole text.
-fn parse(text: &str, body_start: usize) -> Vec<MarkdownEvent<'_>> {
+pub(super) fn parse(text: &str, body_start: usize) -> Vec<MarkdownEvent<'_>> {
     // Footnotes and definitions are indented, and would otherwise count as code.
     let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_DEFINITION_LIST;
     let mut events = Vec::new();

@@ -9,6 +9,7 @@
 //! | `markdown`, `fences`, `fence_info`, `dialects`, `front_matter` | find the blocks in Markdown |
 //! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
+//! | `references` | finds the addresses of links and images |
 //! | `tags` | finds the tags that need a script in the browser |
 //! | `tag_mistakes`, `cluster_attributes` | find unclosed tags and invalid attributes |
 
@@ -24,5 +25,6 @@ mod html_text;
 mod html_tokens;
 pub(super) mod markdown;
 pub(super) mod page;
+pub(super) mod references;
 pub(super) mod tag_mistakes;
 pub(super) mod tags;

@@ -40,6 +40,10 @@ extern "C" {
     fn replace_file(this: &NodeHost, file: &str, contents: &[u8]) -> Result<(), NodeError>;
     #[wasm_bindgen(method, catch, js_name = replaceByCopy)]
     fn replace_by_copy(this: &NodeHost, file: &str, source: &str) -> Result<(), NodeError>;
+    #[wasm_bindgen(method, catch)]
+    fn unlink(this: &NodeHost, file: &str) -> Result<(), NodeError>;
+    #[wasm_bindgen(method, catch, js_name = removeFolder)]
+    fn remove_folder(this: &NodeHost, folder: &str) -> Result<(), NodeError>;
     #[wasm_bindgen(method, js_name = runConverter)]
     fn run_converter(this: &NodeHost, svg: &str, words: Vec<String>) -> Option<Vec<u8>>;
     #[wasm_bindgen(method, js_name = ownFolder)]
@@ -126,6 +130,14 @@ impl Host for NodeHost {
 
     fn copy(&self, source: &Path, target: &Path) -> io::Result<()> {
         Ok(self.replace_by_copy(&target.to_string_lossy(), &source.to_string_lossy())?)
+    }
+
+    fn remove_file(&self, file: &Path) -> io::Result<()> {
+        Ok(self.unlink(&file.to_string_lossy())?)
+    }
+
+    fn remove_empty_folder(&self, folder: &Path) -> io::Result<()> {
+        Ok(self.remove_folder(&folder.to_string_lossy())?)
     }
 
     fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>> {

@@ -7,14 +7,16 @@ mod copies;
 mod images;
 mod in_browsers;
 mod live;
+mod private;
 mod shared_cases;
+mod withdrawn;
 
 use std::fs;
 use std::process::Output;
 
 use tempfile::TempDir;
 
-use crate::program::{raftarium_in, stdout};
+use crate::program::{files_in, raftarium_in, stdout};
 
 const STORY: &str = "replicas: A B C\nA wins\n> A leads.\n";
 /// The claim is in line 3.
@@ -54,6 +56,26 @@ impl Notes {
 
     fn read(&self, name: &str) -> String {
         String::from_utf8(self.bytes(name)).unwrap()
+    }
+
+    fn remove(&self, name: &str) {
+        fs::remove_file(self.0.path().join(name)).unwrap();
+    }
+
+    #[cfg(unix)]
+    fn link(&self, name: &str, target: &str) {
+        std::os::unix::fs::symlink(target, self.0.path().join(name)).unwrap();
+    }
+
+    /// Lists the files in the folder `out`, without their pictures and the manifest.
+    fn published(&self) -> Vec<String> {
+        let out = self.0.path().join("out");
+        let files = files_in(&out).into_keys().filter(|path| path.is_file());
+        files
+            .map(|path| path.strip_prefix(&out).unwrap().display().to_string())
+            .map(|name| name.replace('\\', "/"))
+            .filter(|name| !name.contains("raft"))
+            .collect()
     }
 
     #[track_caller]

@@ -62,7 +62,7 @@ fn the_library_alone_brings_no_command_line() {
     let has = |tree: &[String], name: &str| tree.iter().any(|line| line == name);
     let all = dependencies("raftarium", &["--edges", "normal"]);
     let alone = dependencies("raftarium", &["--edges", "normal", "--no-default-features"]);
-    for name in ["clap", "html5gum", "indicatif", "pulldown-cmark"] {
+    for name in ["clap", "html5gum", "ignore", "indicatif", "pulldown-cmark"] {
         assert!(has(&all, name) && !has(&alone, name), "{name}");
     }
     assert!(has(&alone, "serde"));

@@ -7,7 +7,9 @@ import {
   readdirSync,
   readSync,
   realpathSync,
+  rmdirSync,
   statSync,
+  unlinkSync,
   writeSync,
 } from "node:fs";
 import { dirname, sep } from "node:path";
@@ -32,6 +34,8 @@ export const HOST = {
   makeFolders: (folder: string) => mkdirSync(folder, { recursive: true }),
   replaceFile,
   replaceByCopy,
+  unlink: (file: string) => unlinkSync(file),
+  removeFolder: (folder: string) => rmdirSync(folder),
   runConverter(svg: string, words: string[]): Uint8Array | undefined {
     const { status, stdout } = spawnSync("rsvg-convert", words, {
       input: svg,

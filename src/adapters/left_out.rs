@@ -1,0 +1,88 @@
+//! Reports the private files that a copy leaves out, and the pages that refer to them.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use percent_encoding::percent_decode_str;
+
+use super::manifest::{key_of, resolved};
+use super::pages::page::NotesPage;
+use super::pages::references;
+use super::private::Privacy;
+use super::report::NotesReport;
+use super::sources::{NotesFile, Sources};
+
+/// A pattern such as `*.aux` may match hundreds of files.
+const NAMES_MAX: usize = 10;
+
+/// Returns the line that says what is left out, unless nothing is.
+pub(super) fn summary(sources: &Sources) -> Option<String> {
+    let mut groups: BTreeMap<Privacy, Vec<String>> = BTreeMap::new();
+    for entry in &sources.left_out {
+        let end = if entry.is_folder { "/" } else { "" };
+        let name = shown(&entry.path) + end;
+        groups.entry(entry.privacy).or_default().push(name);
+    }
+    let mut parts = Vec::new();
+    for (privacy, mut names) in groups {
+        if names.len() > NAMES_MAX + 1 {
+            let others = names.split_off(NAMES_MAX).len();
+            names.push(format!("and {others} more"));
+        }
+        parts.push(format!("{} ({})", names.join(", "), privacy.words()));
+    }
+    let list = parts.join("; ");
+    (!list.is_empty()).then(|| format!("Left out, unless you name them: {list}."))
+}
+
+/// Warns of each link or image of a page that leads to a file that is left out.
+pub(super) fn warn_of_references(
+    page: &NotesPage,
+    source: &NotesFile,
+    sources: &Sources,
+    report: &mut NotesReport,
+) {
+    if sources.left_out.is_empty() {
+        return;
+    }
+    for reference in references::in_page(page) {
+        let Some(target) = target_of(&reference.address, &source.relative) else {
+            continue;
+        };
+        let mut left_out = sources.left_out.iter();
+        // The user may have named some files of a private folder.
+        let is_copied = |file: &NotesFile| file.relative.starts_with(&target);
+        if let Some(entry) = left_out.find(|entry| target.starts_with(&entry.path))
+            && !sources.files.iter().any(is_copied)
+        {
+            let message = format!(
+                "{} is not copied, because it is {}. To publish it, name it in the command.",
+                shown(&target),
+                entry.privacy.words()
+            );
+            report.warn(
+                &source.path.to_string_lossy(),
+                Some(reference.line),
+                &message,
+            );
+        }
+    }
+}
+
+/// Returns the path within the copy to which an address in this page leads.
+fn target_of(address: &str, page: &Path) -> Option<PathBuf> {
+    let path = address.split(['?', '#']).next()?;
+    if path.is_empty() || path.contains(':') || path.starts_with("//") {
+        return None;
+    }
+    let path = percent_decode_str(path).decode_utf8_lossy();
+    match path.strip_prefix('/') {
+        Some(from_top) => resolved(Path::new(""), from_top),
+        None => resolved(page.parent()?, &path),
+    }
+}
+
+/// Spells a path within the copy for a message.
+pub(super) fn shown(relative: &Path) -> String {
+    key_of(relative).replace(char::is_control, " ")
+}

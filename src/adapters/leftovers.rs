@@ -1,0 +1,163 @@
+//! Deletes or keeps the *leftovers*, which are the files of earlier copies that this run does not write.
+//!
+//! A page that the author has withdrawn must not stay published. But several runs may fill one folder, so a file is
+//! never deleted only because this run does not name its source.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use super::left_out::shown;
+use super::manifest::{Checksums, CopyManifest, Origin};
+use super::private::PrivacyCheck;
+use super::sources::Sources;
+use super::{AdapterError, Host, PathKind};
+
+/// The things that happen to a leftover, and that the author must know.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fate {
+    Deleted,
+    KeptAsEdited,
+    /// The manifest of an older version has no sources.
+    KeptWithoutSource,
+    /// This run leaves the file out, but an earlier run named it.
+    KeptAsNamed,
+}
+
+/// The files of each fate, by their paths within the copy.
+#[derive(Default)]
+pub(super) struct Fates(BTreeMap<Fate, Vec<PathBuf>>);
+
+impl Fates {
+    /// Returns a line for each fate. No list is cut, because the author may have to delete each file.
+    pub(super) fn lines(&self) -> impl Iterator<Item = String> {
+        self.0.iter().map(|(fate, files)| {
+            let words = match fate {
+                Fate::Deleted => "Deleted, because their source is gone or private",
+                Fate::KeptAsEdited => {
+                    "Still in the copy, although their source is gone or private, because you have edited them"
+                }
+                Fate::KeptWithoutSource => "Still in the copy, because their source is unknown",
+                Fate::KeptAsNamed => "Still in the copy, because an earlier run named them",
+            };
+            let names: Vec<String> = files.iter().map(|file| shown(file)).collect();
+            format!("{words}: {}.", names.join(", "))
+        })
+    }
+}
+
+/// The leftovers in the folder of one copy.
+pub(super) struct Leftovers<'a> {
+    pub(super) host: &'a dyn Host,
+    /// The canonical path of the copy.
+    pub(super) folder: &'a Path,
+    pub(super) sources: &'a Sources,
+    /// The paths within the copy that this run writes.
+    pub(super) written: &'a BTreeSet<&'a Path>,
+    /// The canonical paths of this run's sources, which may lie within the copy.
+    pub(super) originals: &'a BTreeSet<PathBuf>,
+}
+
+impl Leftovers<'_> {
+    /// Deletes the withdrawn files, and removes them from the manifest.
+    pub(super) fn tidy(&self, manifest: &mut CopyManifest) -> Result<Fates, AdapterError> {
+        let mut privacy = PrivacyCheck::new(self.host);
+        let mut fates = Fates::default();
+        for file in manifest.files().collect::<Vec<_>>() {
+            if self.written.contains(file.as_path()) {
+                continue;
+            }
+            let target = self.folder.join(&file);
+            if !is_file(self.host, &target)? {
+                manifest.forget(&file);
+                continue;
+            }
+            let Some(fate) = self.fate_of(&file, manifest, &mut privacy)? else {
+                continue;
+            };
+            if fate == Fate::Deleted {
+                self.delete(&target)?;
+                manifest.forget(&file);
+            }
+            fates.0.entry(fate).or_default().push(file);
+        }
+        Ok(fates)
+    }
+
+    /// Returns nothing for a file that simply stays.
+    fn fate_of(
+        &self,
+        file: &Path,
+        manifest: &CopyManifest,
+        privacy: &mut PrivacyCheck,
+    ) -> Result<Option<Fate>, AdapterError> {
+        let Some(origin) = manifest.origin(self.folder, file) else {
+            return Ok(Some(Fate::KeptWithoutSource));
+        };
+        if !self.is_withdrawn(file, origin, privacy)? {
+            let mut left_out = self.sources.left_out.iter();
+            let is_private = left_out.any(|entry| file.starts_with(&entry.path));
+            return Ok(is_private.then_some(Fate::KeptAsNamed));
+        }
+        let target = self.folder.join(file);
+        // A link or an edited manifest could lead to a file elsewhere.
+        let is_in_copy = target.starts_with(self.folder)
+            && self
+                .host
+                .canonical(&target)
+                .is_ok_and(|real| real == target);
+        let is_ours = is_in_copy
+            && !self.originals.contains(&target)
+            && manifest.lists(file, &Checksums::of_file(self.host, &target)?);
+        Ok(Some(if is_ours {
+            Fate::Deleted
+        } else {
+            Fate::KeptAsEdited
+        }))
+    }
+
+    fn is_withdrawn(
+        &self,
+        file: &Path,
+        recorded: Origin,
+        privacy: &mut PrivacyCheck,
+    ) -> Result<bool, AdapterError> {
+        // A picture lies beside its page.
+        let page = file.with_file_name(recorded.source.file_name().unwrap_or_default());
+        if self.written.contains(page.as_path()) {
+            // The page no longer has this picture.
+            return Ok(true);
+        }
+        // The notes or the copy may have moved to another folder.
+        let moved = recorded.moved_to(self.sources.base.join(page));
+        for Origin { source, root } in [recorded, moved] {
+            if is_file(self.host, &source)? {
+                return Ok(privacy.within(&root, &source)?.is_some());
+            }
+        }
+        Ok(true)
+    }
+
+    /// Deletes a file, and the folders that this leaves empty.
+    fn delete(&self, target: &Path) -> Result<(), AdapterError> {
+        let removed = self.host.remove_file(target);
+        removed.map_err(|error| AdapterError::unwritten(target, &error))?;
+        for folder in target.ancestors().skip(1) {
+            if folder == self.folder || self.host.remove_empty_folder(folder).is_err() {
+                break;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Fails if that is unknown, because a source that we may not see is not gone.
+fn is_file(host: &dyn Host, path: &Path) -> Result<bool, AdapterError> {
+    match host.inspect(path) {
+        Ok(kind) => Ok(matches!(kind, PathKind::File { .. })),
+        Err(error) => match error.kind() {
+            ErrorKind::NotFound | ErrorKind::NotADirectory => Ok(false),
+            _ => Err(AdapterError::unread(path, &error)),
+        },
+    }
+}
