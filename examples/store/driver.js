@@ -35,26 +35,31 @@ const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(
 
 // The nodes: after each input, write first, and only then send and reply.
 
-/** Starts the clock and the nodes. The caller must hold the lock of `lock.js`. */
-export async function startCluster() {
+/**
+ * Starts the clock and the nodes. Without the lock of `lock.js`, their disks are in memory.
+ * @param {boolean} holdsLock
+ */
+export async function startCluster(holdsLock) {
   await ready();
-  database = await openDatabase();
   pageLeft.addEventListener("abort", stopCluster);
-  // After a reload the client has forgotten its sequence number, so it takes a new session.
-  session = Number(await transact("sessions", (sessions) => sessions.add(null)));
+  if (holdsLock) {
+    database = await openDatabase();
+    // After a reload the client has forgotten its sequence number, so it takes a new session.
+    session = Number(await transact("sessions", (sessions) => sessions.add(null)));
+  }
   setInterval(tick, TICK_MS);
   await Promise.all(IDS.map(start));
 }
 
 function stopCluster() {
   for (const id of IDS) crash(id);
-  database.close(); // An open connection would keep another page from erasing the disks.
+  database?.close(); // An open connection would keep another page from erasing the disks.
 }
 
 /** Starts a node from the records on its disk. @param {number} id */
 export async function start(id) {
   try {
-    const records = await transact(`${id}`, (disk) => disk.getAll());
+    const records = await load(id);
     if (!nodes.has(id) && !pageLeft.aborted) nodes.set(id, new Node({ ...OPTIONS, id }, records));
   } catch (error) {
     reportError(new Error(`R${id} cannot start from its disk. ${error}`));
@@ -157,13 +162,16 @@ async function ask(id, request) {
 
 // The disks: IndexedDB has one object store of records for each node.
 
-/** @type {IDBDatabase} */
+/** @type {IDBDatabase | undefined} */
 let database;
+/** The records of each node, if there is no database. @type {Map<number, Uint8Array[]>} */
+const memory = new Map();
 
 /** Stops the nodes and erases all disks at once. A node must never lose its disk alone. */
-export function eraseDisks() {
+export async function eraseDisks() {
   stopCluster();
-  return resultOf(indexedDB.deleteDatabase(DATABASE));
+  memory.clear();
+  if (database) await resultOf(indexedDB.deleteDatabase(DATABASE));
 }
 
 function openDatabase() {
@@ -176,8 +184,14 @@ function openDatabase() {
   return resultOf(request);
 }
 
+/** @param {number} id */
+function load(id) {
+  return database ? transact(`${id}`, (disk) => disk.getAll()) : (memory.get(id) ?? []);
+}
+
 /** @param {number} id @param {Uint8Array} record @param {boolean} replaces */
 function save(id, record, replaces) {
+  if (!database) return memory.set(id, replaces ? [record] : [...(memory.get(id) ?? []), record]);
   return transact(`${id}`, (disk) => {
     const added = disk.add(record);
     // Add first, so that a failure cannot leave the disk empty.
@@ -191,6 +205,7 @@ function save(id, record, replaces) {
  * @type {<T>(name: string, use: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>}
  */
 function transact(name, use) {
+  if (!database) throw new Error("The disks are in memory.");
   const transaction = database.transaction(name, "readwrite", { durability: "strict" });
   const request = use(transaction.objectStore(name));
   return new Promise((resolve, reject) => {

@@ -57,14 +57,16 @@ function showFrame() {
   requestAnimationFrame(showFrame);
 }
 
-if (navigator.locks) {
+const canLock = "locks" in navigator;
+if (canLock) {
   const notice = "Another tab is using these nodes' disks. Close that tab to go on here.";
   const timer = setTimeout(show, 500, "output", notice);
   await lockDisks().finally(() => clearTimeout(timer));
 } else {
-  show("#error", "Without HTTPS, this page cannot lock its disks. Open it in only one tab.");
+  $("#in-memory").hidden = false;
+  $("#reload").hidden = true;
 }
-await driver.startCluster();
+await driver.startCluster(canLock);
 
 for (const id of IDS) {
   $(`#power-${id}`).onclick = () => {

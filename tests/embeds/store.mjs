@@ -20,7 +20,7 @@ const ESBUILD = "../node_modules/vitepress/node_modules/.bin/esbuild";
 export function checkStore(site, run) {
   const examples = join(site, "node_modules/raftarium/examples");
   const lines = readFileSync(join(examples, "store/driver.js"), "utf8").trimEnd().split("\n");
-  assert.ok(lines.length <= 210, "the page's driver has at most 210 lines");
+  assert.ok(lines.length <= 225, "the page's driver has at most 225 lines");
   const page = readFileSync(join(examples, "store/index.html"), "utf8");
   assert.match(page, /laboratory.*guide/);
   assert.doesNotMatch(page, /href="\.\./, "no link needs the site");

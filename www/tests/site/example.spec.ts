@@ -168,6 +168,42 @@ test("the example says why it does not start", async ({ context, page: second })
   await expect(second.locator("#put")).toBeEnabled();
 });
 
+test("without its lock, the example keeps its disks in memory", async ({ page }) => {
+  // Plain HTTP has no locks, except on the loopback addresses of these tests.
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "locks"));
+  await openExample(page);
+  for (const key of "abcdefx") await put(page, key, "1");
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+  await expect(page.getByText("only in memory")).toBeVisible();
+  // These disks outlast a crash of all nodes, with their snapshots and the later entries.
+  for (const id of "123123") await page.locator(`#power-${id}`).click();
+  for (const key of "ax") {
+    await page.locator("[name=key]").fill(key);
+    await page.locator("#get").click();
+    await page.getByText(`answers: ${key} `).waitFor();
+    await expect(page.getByRole("status")).toContainText(`${key} = 1`);
+  }
+});
+
+test("on a phone, the status and the answers are in sight", async ({ context, page }) => {
+  const phone = { width: 360, height: 640 };
+  await page.setViewportSize(phone);
+  await openExample(page);
+  const status = page.getByRole("status");
+  await expect(status).toContainText("Put a value");
+  await expect(status).toBeInViewport({ ratio: 1 });
+  await put(page, "x", "1");
+  for (const control of ["#put", "#afresh"]) {
+    await page.locator(control).evaluate((button) => button.scrollIntoView(false));
+    await expect(status).toBeInViewport({ ratio: 1 });
+  }
+
+  const second = await context.newPage();
+  await second.setViewportSize(phone);
+  await second.goto("examples/store/");
+  await expect(second.getByText("Another tab")).toBeInViewport({ ratio: 1 });
+});
+
 test("the guide's store keeps the puts of two tabs", async ({ context, page: second }) => {
   const body = guidePage();
   await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
