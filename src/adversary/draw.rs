@@ -100,6 +100,7 @@ pub(super) fn scenario(seed: u64) -> Drawn {
         replicas,
         spares,
         protocol,
+        candidates_catch_up: true,
         snapshots: snapshots(rng),
         store,
         timing,

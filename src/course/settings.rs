@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::file::TestFile;
+use crate::raft::variant::Variant;
 use crate::sim::ratio::Ratio;
 use crate::sim::scenario::{
     Batch, ClientSettings, DiskSettings, Latency, LinkQuality, Protocol, ReadMode, ReplicationMode,
-    Scenario, ScenarioError, Timing, Workload,
+    RuleName, Rules, Scenario, ScenarioError, Timing, Workload,
 };
 
 /// How many clients a test file's requests come from.
@@ -89,6 +90,9 @@ impl Settings {
             },
             batch: self.batch,
             protocol: self.protocol,
+            candidates_catch_up: true,
+            // Without this fix, a returning minority that catches up could depose the leader.
+            rules: Rules::default().with(RuleName::Variant(Variant::MinorityKeepsTerm), None),
             clients: ClientSettings {
                 request_timeout_us: 600_000_000,
                 retry_delay_us: 1_000,

@@ -98,7 +98,6 @@ impl<'a> Cluster<'a> {
             title: super::words::title(!has_no_ops).english(),
             replicas: id(table.rows.len() - 1).0,
             flaw: (!has_no_ops).then_some(Flaw::NoEntryAtStart),
-            candidates_catch_up: false,
             timing: Timing {
                 election_timeout_ticks_min: TIMEOUT_TICKS,
                 election_timeout_ticks_max: TIMEOUT_TICKS,

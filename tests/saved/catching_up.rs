@@ -1,9 +1,11 @@
 //! Links and codes that commit a2521d80 wrote into `files/catching-up`, when candidates caught up in the built-in
 //! scenarios and the ready exercises.
 
-use raftarium::lesson::{Lesson, Replayer, grade};
+use raftarium::document::Document;
+use raftarium::lesson::{Lesson, Replayer, grade, hand_in};
 use raftarium::link;
-use raftarium::sim::Timeline;
+use raftarium::sim::action::Action;
+use raftarium::sim::{SeekRequest, SeekTo, Timeline};
 
 /// Each line has a scenario's name, a link to a run of it, and the digest at the moment that the link shows.
 const LINKS: &str = include_str!("files/catching-up/links.txt");
@@ -70,4 +72,51 @@ fn a_teachers_own_exercise_refuses_a_code_in_which_candidates_may_catch_up() {
     let mut exercise = current(name);
     exercise.title = "My own".into();
     assert!(grade(&exercise, code).expect(name).solved.is_err());
+}
+
+/// Returns a file that commit 125ee684 wrote. In each, R3 catches up although no field asks for that.
+fn by_default(name: &str) -> String {
+    let folder = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/saved/files/0.9.4/catching-up"
+    );
+    let text = std::fs::read_to_string(format!("{folder}/{name}")).expect(name);
+    text.trim().to_owned()
+}
+
+#[test]
+fn a_run_that_caught_up_by_default_replays_exactly() {
+    for name in ["run.json", "run.link"] {
+        let document = Document::read(&by_default(name)).expect(name);
+        let recording = document.into_recording().expect(name);
+        assert!(!recording.is_of_another_version(), "{name}");
+        let world = recording
+            .replay(recording.shown.expect(name).events)
+            .expect(name);
+        assert_eq!(world.candidate_fetches().count(), 1, "{name}");
+        assert_eq!(world.digest(), 0xe008_37a5_6520_2dca, "{name}");
+    }
+}
+
+#[test]
+fn an_exercise_that_caught_up_by_default_takes_its_old_code_and_a_new_one() {
+    let (link, old_code) = (by_default("exercise.link"), by_default("exercise.code"));
+    for text in [by_default("exercise.json"), link] {
+        let exercise = Lesson::read(&text).unwrap();
+        let mut timeline = Timeline::follow(exercise.recording()).unwrap();
+        timeline
+            .seek(SeekRequest::to(SeekTo::TimeUs(2_000_000)))
+            .unwrap()
+            .finish();
+        for action in [
+            r#"{"crash": {"replica": "leader"}}"#,
+            r#"{"rejoin": {"replica": 3}}"#,
+        ] {
+            timeline.apply(Action::from_json(action).unwrap()).unwrap();
+        }
+        let new_code = hand_in(&exercise, &timeline.tree()).unwrap();
+        let [old, new] = [&old_code, &new_code].map(|code| grade(&exercise, code).unwrap());
+        assert!(old.solved.is_ok(), "{old:?}");
+        assert_eq!(old.solved, new.solved);
+    }
 }

@@ -1,7 +1,7 @@
 //! The usual values, which a link omits.
 //!
 //! These values are part of the format: changing one would change the meaning of every existing link.
-//! Settings take their usual values from their defaults, and the test below fails when a default changes.
+//! Most settings take their usual values from their defaults, and the test below fails when such a default changes.
 
 use crate::flaw::Flaw;
 use crate::kv::{ClientId, Operation};
@@ -62,7 +62,10 @@ usual! {
     ReadMode = Self::Log {};
     Latency = Self::Fixed { us: 0 };
 
-    Scenario = Self::default();
+    Scenario = Self {
+        candidates_catch_up: true,
+        ..Self::default()
+    };
     Story = Self::Text(String::new());
     StoryStep = Self {
         say: String::new(),

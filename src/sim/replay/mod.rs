@@ -17,17 +17,19 @@ mod older;
 mod playhead;
 mod recorder;
 mod recording;
+mod stored;
 mod timeline;
 mod tree;
 
 pub use chronicle::Bucket;
 pub use error::{BranchFault, ReplayError, ReplayFault, TimelineError};
 pub use intervention::Intervention;
-pub use limits::{BEHAVIOUR, BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
+pub use limits::{BEHAVIOUR, BRANCHES_MAX, FIRST_EXACT_BEHAVIOUR, FORMAT, NAME_CHARS_MAX};
 pub use moment::{MarkKind, Moment};
 pub use older::CarriedOver;
 pub use recorder::Recorder;
 pub use recording::{RecordedBranch, Recording, ShownMoment};
+pub use stored::migrated_behaviour;
 pub use timeline::{
     BranchView, Branches, Compare, CompareProgress, ComparedAnswer, ComparedPair, ComparedReplica,
     ComparedRequest, Comparison, DeletedBranch, Overview, Seek, SeekProgress, SeekRequest, SeekTo,

@@ -16,7 +16,6 @@ use crate::seeds::{has_few_seeds, seeds};
 fn random_world(rng: &mut Pcg32, seed: u64) -> World {
     let mut scenario = Scenario {
         replicas: pick(rng, &[3, 4, 5, 5, 7]),
-        candidates_catch_up: false,
         flaw: pick(rng, &[None, Some(Flaw::NoEntryAtStart)]),
         ..Scenario::default()
     };

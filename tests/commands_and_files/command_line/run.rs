@@ -95,7 +95,7 @@ fn a_candidate_that_catches_up_is_said_to_depart_from_the_paper() {
     let fetch = &lines.last().expect("there is a summary")["candidate_fetches"][0];
     assert_eq!([&fetch["replica"], &fetch["from"]], [3, 2]);
 
-    let paper = scenario.replacen('{', r#"{"candidates_catch_up": false,"#, 1);
+    let paper = scenario.replace(r#""candidates_catch_up": true,"#, "");
     let said = run("stays-behind.json", &paper, "--quiet");
     assert!(
         !said.contains("R3 leads") && !said.contains("catches up"),

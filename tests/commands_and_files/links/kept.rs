@@ -68,7 +68,10 @@ fn kept_links_say_what_they_said() {
         let shared =
             link::open(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let said = fs::read_to_string(file.with_extension("json")).expect("it is beside");
-        let said: Value = serde_json::from_str(&said).expect("it is JSON");
+        let mut said: Value = serde_json::from_str(&said).expect("it is JSON");
+        let behaviour = &mut said["recording"]["behaviour"];
+        let stored = serde_json::from_value(behaviour.take()).expect("it is a number");
+        *behaviour = raftarium::sim::migrated_behaviour(stored).into();
         assert_eq!(as_kept(&shared, &said), said, "{}", file.display());
         kept += 1;
     }

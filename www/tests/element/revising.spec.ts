@@ -422,3 +422,16 @@ test("a Chinese figure names its language, and loads or names its translation", 
   await page.locator("raft-snippet select").selectOption("jupyter");
   await expect(page.locator("raft-snippet [role=alert]")).toContainText("JupyterLab");
 });
+
+test("a retitled lesson of behaviour 4 keeps that version's default in its link", async ({
+  page,
+}) => {
+  const { cluster, dialog, code, paste } = await openDialog(page);
+  const recording = { scenario: { replicas: 3 }, seed: 7, behaviour: 4 };
+  const lesson = JSON.stringify({ ...LESSON, recording });
+  await paste(`<raft-cluster parts="ring" scenario='${lesson}'></raft-cluster>`);
+  await dialog.getByLabel("Title").fill("Another title");
+  await expect(code).toHaveValue(/Another title.*#run|#run.*Another title/s);
+  await paste(await code.inputValue());
+  expect(await call(cluster, (it) => it.simulation?.scenario().candidates_catch_up)).toBe(true);
+});

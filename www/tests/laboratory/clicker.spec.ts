@@ -457,7 +457,7 @@ test("stepping names the same winners, commits and answers as playing, by hand a
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     trail = `seed ${seed}:`;
-    lab.open({ replicas, seed });
+    lab.open({ replicas, seed, candidates_catch_up: pinned.includes(seed) || seed % 2 === 0 });
     facts.length = 0;
     stepTo(500_000);
     for (let left = 4; left > 0; left -= 1) {

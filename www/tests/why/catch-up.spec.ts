@@ -74,7 +74,7 @@ test("the narrator says that a refused candidate has caught up, before it wins",
   const actions = timed.map(([ms, action]) => ({ at_us: 1000 * ms, do: action }));
   const winners = new Set<number | undefined>();
   for (let seed = 1; seed <= 6; seed += 1) {
-    lab.open({ replicas: 3, seed, actions }, 235_000);
+    lab.open({ replicas: 3, seed, actions, candidates_catch_up: true }, 235_000);
     lab.controller.pace.speed = FIRST_SPEED;
     const told = read(lab, "elected");
     const note = catchUpText(lab.controller.state);

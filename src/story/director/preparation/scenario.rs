@@ -53,8 +53,6 @@ pub(super) fn for_script(script: &Script, clients: u16, bugs: Bugs) -> Scenario 
 fn instant_scenario() -> Scenario {
     let usual = Scenario::default();
     let mut scenario = Scenario {
-        // As in the paper, a candidate gets no entries from the replicas that refuse it their votes.
-        candidates_catch_up: false,
         disk: DiskSettings {
             write_latency: Latency::Fixed { us: 0 },
         },

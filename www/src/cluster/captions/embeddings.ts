@@ -141,7 +141,10 @@ export class Embeddings {
     const title = draft.title ?? words.usual_title;
     // The link to a changed run has the lesson's rules, and must not have its old captions.
     const { recording, rules, ...others } = given ?? {};
-    const played = given ? recordingOf(given).scenario : this.#recording.scenario;
+    const { scenario: running } = this.#recording;
+    // An older lesson may omit this field, and then has another default than the link's recording.
+    const { candidates_catch_up = false } = running;
+    const played = given ? { ...recordingOf(given).scenario, candidates_catch_up } : running;
     // The narrator's line has the run's title. Under a new title, the link would spell out the old captions.
     const isRetitled = isNarrated && translated(played.title ?? "") !== title;
     const scenario = isRetitled ? { ...played, title, story: "" } : played;

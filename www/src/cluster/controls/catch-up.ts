@@ -7,10 +7,10 @@ import type { State } from "../../model/core/state.js";
 
 /** Describes the leader's fetch, because that explains its victory, or else the latest fetch. */
 export function catchUpText({ shown: { run, frame } }: State): string | undefined {
-  if (run?.scenario.candidates_catch_up === false) {
+  if (!run?.scenario.candidates_catch_up) {
     return undefined;
   }
-  const fetches = run?.look((world) => world.candidateFetches()) ?? [];
+  const fetches = run.look((world) => world.candidateFetches()) ?? [];
   fetches.sort((one, other) => other.at_us - one.at_us);
   const shown = fetches.find(({ replica }) => replica === frame?.view.leader) ?? fetches[0];
   return (

@@ -37,7 +37,6 @@ fn a_client_without_a_timeout_waits_until_its_entry_is_committed_or_replaced() {
     for winner in [R1, R2] {
         let mut scenario = super::scenario();
         scenario.clients.request_timeout_us = 0;
-        scenario.candidates_catch_up = false;
         let mut world = World::new(scenario, 1);
         time_out(&mut world, R1);
         world.run_until(60_000);

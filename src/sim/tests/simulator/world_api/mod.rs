@@ -11,6 +11,7 @@ mod door;
 mod leases;
 mod network;
 mod notices;
+mod paper;
 mod reseeding;
 mod stranded;
 mod stuck;

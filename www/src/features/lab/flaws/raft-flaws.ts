@@ -166,7 +166,7 @@ export class RaftFlaws extends Part {
       const { replicas, timing, flaw: first } = run.scenario;
       // Timers that never expire suit only the recorded actions of a table, which a new cluster lacks.
       const isScripted = timing.election_timeout_ticks_min >= FROZEN_TICKS;
-      const scenario = isScripted ? { replicas, candidates_catch_up: false } : run.scenario;
+      const scenario = isScripted ? { replicas } : run.scenario;
       this.controller.open(
         { ...scenario, story: "", rules: isOn ? [...others, name] : others },
         seed,

@@ -139,8 +139,7 @@ export class FaultReporter implements Reporter {
     const endsCalm = hasCampaign && view.now_us > this.#campaignUs + QUIET_TIMEOUTS * timeoutUs;
     this.#campaignUs = hasCampaign ? view.now_us : this.#campaignUs;
     if (!this.#elections || actions.length > 0 || endsCalm) {
-      // The core omits this setting while it is on.
-      this.#elections = new Elections(before, flight, candidates_catch_up !== false);
+      this.#elections = new Elections(before, flight, candidates_catch_up === true);
       this.#repairs.renew();
     }
     facts.push(
