@@ -83,11 +83,10 @@
 //!
 //! ```
 //! use raftarium_raft::{Config, Durable, Input, Replica, ReplicaId};
-//! use raftarium_raft::{flaw::Flaws, rng::Pcg32, variant::Variant};
+//! use raftarium_raft::rng::Pcg32;
 //!
 //! let config = Config::new(ReplicaId(1), [ReplicaId(1)]);
 //! let mut replica = Replica::new(config, Durable::default(), Pcg32::new(1, 1))?;
-//! replica.set_flaws(Variant::fixes().fold(replica.flaws(), Flaws::with_variant));
 //! let effects = replica.step(Input::Campaign);
 //! // First make effects.write durable; then send effects.messages, apply effects.committed.
 //! let committed = replica.log().entries(&effects.committed);
@@ -99,9 +98,8 @@
 //! this order. [`Durable`] is the state that must survive a crash, and [`Effects::write`] is the step's
 //! change to it. A replica is `Clone`, so any state can be saved and returned to.
 //!
-//! The call of [`Replica::set_flaws`] turns on the three [fixes](variant::Variant::fixes) that [`kv::Node`] has.
-//! Repeat it at each start. The fixes improve availability and save traffic, and safety does not depend on them.
-//! A new replica lacks them so that old recordings replay exactly.
+//! A replica starts with three [fixes](variant::Variant::fixes). They improve availability and save traffic, and safety
+//! does not depend on them. The simulator turns them off unless a run names them, so that old recordings replay exactly.
 //!
 //! Effects refer to entries by index instead of holding them. The entries are in the replica's log, and
 //! [`Log::entries`] returns them without copying. A driver that performs effects later, once a disk write has

@@ -18,7 +18,7 @@ pub enum VariantKind {
     Correct,
     /// A mistake. A run with it is labelled as broken on purpose.
     Bug,
-    /// An improvement that [`Node`](crate::kv::Node) always has, and that older recordings lack.
+    /// An improvement with which a [`Replica`](crate::Replica) starts, and that older recordings lack.
     Fix,
     /// A means of directing a story. It is not offered to users.
     #[doc(hidden)]

@@ -70,7 +70,7 @@ impl Core {
             commit_index: base.index,
             memberships: vec![base],
             promised: durable.promised_ticks,
-            flaws: config.settings.flaw.into(),
+            flaws: Variant::fixes().fold(config.settings.flaw.into(), Flaws::with_variant),
             stale_matches: Vec::new(),
             config,
             durable,

@@ -101,8 +101,8 @@ impl Replica {
     }
 
     /// Replaces the set of rules that the replica breaks on purpose. This overrides the flaw in its settings,
-    /// but leaves the settings unchanged. The set also holds variants, so this method turns on
-    /// [the fixes](crate#how-this-code-is-used) too.
+    /// but leaves the settings unchanged. The set also holds variants, so a set without
+    /// [the fixes](crate#how-this-code-is-used) turns them off.
     pub fn set_flaws(&mut self, flaws: Flaws) {
         self.core.flaws = flaws;
     }

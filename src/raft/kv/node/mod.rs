@@ -58,9 +58,7 @@ pub use output::{DiskWrite, Outcome, Outgoing, Output, Reply, RequestId};
 pub use status::{FollowerStatus, NodeRole, Status};
 
 use super::{Store, StoreBounds};
-use crate::flaw::Flaws;
 use crate::rng::Pcg32;
-use crate::variant::Variant;
 use crate::{Body, Compact, Effects, Input, Message, Replica, ReplicaId, SNAPSHOT_BYTES_MAX};
 use answers::AnswerLimit;
 use frame::Kind;
@@ -129,8 +127,7 @@ impl Node {
             None => Machine::new(bounds),
         };
         let rng = Pcg32::fork(seed, "node", config.id.0.into());
-        let mut replica = Replica::new(config.for_replica(), durable, rng)?;
-        replica.set_flaws(Variant::fixes().fold(replica.flaws(), Flaws::with_variant));
+        let replica = Replica::new(config.for_replica(), durable, rng)?;
         Ok(Self {
             replica,
             machine,

@@ -27,7 +27,10 @@ impl Server {
     /// Starts the replica from the contents of the disk.
     pub(crate) fn start(&mut self, rng: Pcg32) {
         let replica = Replica::new(self.config.clone(), self.disk.clone(), rng);
-        self.replica = Some(replica.expect("good settings, and what it wrote itself"));
+        let mut replica = replica.expect("good settings, and what it wrote itself");
+        // Like a simulated replica, it has only the fixes that a test turns on.
+        replica.set_flaws(self.config.settings.flaw.into());
+        self.replica = Some(replica);
         self.starts += 1;
     }
 

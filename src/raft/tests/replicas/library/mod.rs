@@ -3,4 +3,5 @@
 mod cluster;
 mod driver;
 mod extremes;
+mod fixes;
 mod flaws;
