@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use clap::Args;
+use raftarium::adversary::Changes;
 use raftarium::flaw::Flaw;
 use raftarium::raft::variant::Variant;
 use raftarium::sim::scenario::{RuleName, Rules};
@@ -68,18 +69,18 @@ pub(super) fn flaw(name: &str) -> Result<RuleName, String> {
     })
 }
 
-/// Returns the scenario's flaw and the further rules of a run with these values of `--flaw` and `--fixes`.
-pub(super) fn flaw_and_rules(flaw: Option<RuleName>, fixes: bool) -> (Option<Flaw>, Rules) {
-    let rules = if fixes {
-        Rules::fixes()
-    } else {
-        Rules::default()
+/// Returns the changes with which `swarm` runs its seeds: the fixes, and the value of `--flaw`.
+pub(super) fn changes(flaw: Option<RuleName>) -> Changes {
+    let mut changes = Changes {
+        rules: Rules::fixes(),
+        ..Changes::default()
     };
     match flaw {
-        None => (None, rules),
-        Some(RuleName::Flaw(flaw)) => (Some(flaw), rules),
-        Some(variant) => (None, rules.with(variant, None)),
+        None => {}
+        Some(RuleName::Flaw(flaw)) => changes.flaw = Some(flaw),
+        Some(variant) => changes.rules = changes.rules.with(variant, None),
     }
+    changes
 }
 
 fn variants() -> impl Iterator<Item = RuleName> {

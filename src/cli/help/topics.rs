@@ -398,7 +398,7 @@ const TOPICS: &[Topic] = &[
         name: "replay",
         examples: &[Example {
             purpose: "Print every event of one seed of `swarm`",
-            command: "raftarium replay --seed 17 --fixes --trace",
+            command: "raftarium replay --seed 17 --trace",
         }],
         details: &[
             "Exit status: 0 if no property was broken; 1 if one was; 2 if the input cannot be replayed.",
@@ -408,7 +408,7 @@ const TOPICS: &[Topic] = &[
         name: "shrink",
         examples: &[Example {
             purpose: "Shrink a failing seed of `swarm`",
-            command: "raftarium shrink --seed 1 --flaw votes-twice --fixes --out short.json",
+            command: "raftarium shrink --seed 1 --flaw votes-twice --out short.json",
         }],
         details: &[
             "The run becomes a scenario without the actions, replicas, clients, settings and time that the failure does \

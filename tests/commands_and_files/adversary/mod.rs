@@ -5,7 +5,7 @@ mod variants;
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
-use raftarium::adversary::Case;
+use raftarium::adversary::{Case, Changes, simulate};
 use raftarium::kv::ClientId;
 use raftarium::sim::BEHAVIOUR;
 use raftarium::sim::notice::{Notice, TraceEvent};
@@ -56,6 +56,8 @@ fn seeds_that_failed_once_hold() {
         let run = raftarium(&["replay", "--seed", seed]);
         assert_eq!(run.status.code(), Some(0), "{seed}: {}", stdout(&run));
         assert!(stdout(&run).ends_with("nothing is wrong\n"), "{seed}");
+        // They failed without the fixes, which `replay` has.
+        assert_eq!(SIMULATE.failure, None, "{seed}");
     }
 }
 
@@ -351,7 +353,6 @@ fn bad_input_is_named() {
             &["replay", text(&nobody)],
             "end.rest.living: there is no R9",
         ),
-        (&["replay", "--fixes", text(&broken)], "cannot be used"),
         (
             &["replay", text(&impossible)],
             "interventions[0]: R1 is running",

@@ -25,19 +25,10 @@ fn a_variant_is_found_saved_replayed_and_shrunk_like_a_flaw() {
         .lines()
         .find_map(|line| line.strip_prefix("    raftarium "));
     let words: Vec<&str> = command.expect("it prints a command").split(' ').collect();
-    let [
-        "replay",
-        "--seed",
-        seed,
-        "--flaw",
-        BUG,
-        "--fixes",
-        "--trace",
-    ] = words[..]
-    else {
+    let ["replay", "--seed", seed, "--flaw", BUG, "--trace"] = words[..] else {
         panic!("{words:?}");
     };
-    let source = ["--seed", seed, "--flaw", BUG, "--fixes", "--json"];
+    let source = ["--seed", seed, "--flaw", BUG, "--json"];
     let replayed = raftarium(&[&["replay"], &source[..]].concat());
     assert_eq!(replayed.status.code(), Some(1));
     let saved = folder.join(format!("seed-{seed}.json"));

@@ -1,5 +1,5 @@
-//! Runs hundreds of random worlds with random faults: see `raftarium::adversary`. A failure names its seed,
-//! and `raftarium replay --seed N` reproduces it, except in the campaign on the paper's Raft. To run more worlds:
+//! Runs hundreds of random worlds with random faults: see `raftarium::adversary`. These runs lack the fixes that
+//! `raftarium replay` has, so repeat the seed of a failure with `SEEDS`. That also runs more worlds:
 //!
 //! ```text
 //! cargo run --release -- swarm --seeds 1..100001
