@@ -186,8 +186,13 @@ fn comments() -> Comments {
         let mut parts = None;
         let mut variant = String::new();
         let mut comment = String::new();
+        let mut is_in_attribute = false;
         for line in source.lines() {
             let code = line.trim_start();
+            if is_in_attribute || code.starts_with("#[") {
+                is_in_attribute = !code.ends_with(']');
+                continue;
+            }
             let words = code.trim_start_matches("pub ");
             let name = words.split([' ', ':', ',', '(']).next().unwrap_or_default();
             if let Some(text) = code.strip_prefix("///") {
@@ -199,9 +204,7 @@ fn comments() -> Comments {
                 comment.clear();
             } else if line == "}" {
                 parts = None;
-            } else if let Some(parts) = parts.as_mut().filter(|_| !comment.is_empty())
-                && !code.starts_with('#')
-            {
+            } else if let Some(parts) = parts.as_mut().filter(|_| !comment.is_empty()) {
                 let text = without_links(&std::mem::take(&mut comment));
                 if text == format!("Which {name}.") {
                     continue;
