@@ -5,11 +5,13 @@
  */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { Lesson } from "../pkg/raftarium.js";
+import { exerciseLink, type Lesson, lessonWithSeed } from "../pkg/raftarium.js";
 import { Progress } from "../src/features/guide/course/progress.js";
+import { keptCodes } from "../src/features/guide/exercise/kept.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { call, expect, test, view } from "./cluster.js";
 import { host } from "./element/host-page.js";
+import { test as inModel } from "./laboratory/model.js";
 import { withLearner } from "./lessons/learner.js";
 import {
   button,
@@ -237,3 +239,21 @@ test("a captioned tag of commit 651f42d3 plays its steps, and prints its picture
   await expect(figure.locator(".printout")).toBeEmpty();
   await expect(figure.getByText("<committed> & applied").filter({ visible: true })).toHaveCount(1);
 });
+
+inModel("an exercise keeps the link under which a student's solutions are stored", ({ lab: _ }) => {
+  const [file, stored] = ["json", "link"].map((it) => saved(`../0.9.4/catching-up/exercise.${it}`));
+  expect([exerciseLink(file), exerciseLink(stored)]).toEqual([stored, stored]);
+});
+
+inModel(
+  "solutions that are stored under an exercise's JSON are found under today's",
+  ({ lab: _ }) => {
+    const exercise = saved("../0.9.4/catching-up/exercise.json");
+    const codes = [[0, saved("../0.9.4/catching-up/exercise.code")]];
+    const value = { getItem: () => JSON.stringify([{ exercise, codes }]) };
+    Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
+    const found = [1, 2].map((seed) => keptCodes(JSON.stringify(lessonWithSeed(exercise, seed))));
+    Reflect.deleteProperty(globalThis, "localStorage");
+    expect(found).toEqual([codes, []]);
+  },
+);
