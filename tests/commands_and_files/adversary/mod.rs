@@ -57,7 +57,11 @@ fn seeds_that_failed_once_hold() {
         assert_eq!(run.status.code(), Some(0), "{seed}: {}", stdout(&run));
         assert!(stdout(&run).ends_with("nothing is wrong\n"), "{seed}");
         // They failed without the fixes, which `replay` has.
-        assert_eq!(SIMULATE.failure, None, "{seed}");
+        assert_eq!(
+            simulate(seed.parse().unwrap(), &Changes::default()).failure,
+            None,
+            "{seed}"
+        );
     }
 }
 
