@@ -95,12 +95,22 @@ fn taken(
         _ => None,
     });
     let decisions: Vec<Decision> = decided.collect();
-    let explanation = decisions.iter().enumerate().find_map(|(place, &decision)| {
-        let next = decisions.get(place + 1).copied();
-        broken_commit(to, &at, decision, next)
-            .or_else(|| outcome(happening.replica()?, &at, decision, flaws))
-    });
-    explanation.unwrap_or_else(|| Explanation::new(sentence!(received, to, at)))
+    let mut explanations = decisions
+        .iter()
+        .enumerate()
+        .filter_map(|(place, &decision)| {
+            let next = decisions.get(place + 1).copied();
+            broken_commit(to, &at, decision, next)
+                .or_else(|| outcome(happening.replica()?, &at, decision, flaws))
+        });
+    let Some(first) = explanations.next() else {
+        return Explanation::new(sentence!(received, to, at));
+    };
+    // An old message that a changed rule lets through may still be rejected, or lead to a commit.
+    match (decisions[0], explanations.next()) {
+        (Decision::OlderTerm { .. }, Some(next)) => next.after(first.answer),
+        _ => first,
+    }
 }
 
 /// Describes a commit that a flaw caused, for which the rule's reasons may be false. The `next` decision

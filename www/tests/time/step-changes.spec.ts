@@ -225,6 +225,27 @@ for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
   });
 }
 
+test("an old message that a changed rule lets through is still rejected for its log", ({ lab }) => {
+  const actions = [
+    { at_us: 0, do: { crash: { replica: 2 } } },
+    { at_us: 1_000, do: { time_out: { replica: 1 } } },
+    { at_us: 80_000, do: { time_out: { replica: 3 } } },
+    { at_us: 150_000, do: { restart: { replica: 2 } } },
+  ];
+  lab.open({ replicas: 3, seed: 1, actions, rules: ["accepts-older-term"] }, 150_000);
+  const probe = () => readMessages(lab.simulation.messages(), Infinity).find(({ to }) => to === 2);
+  for (let count = 0; count < 1000 && !probe(); count += 1) {
+    lab.controller.step();
+  }
+  const id = probe()?.id ?? 0;
+  for (let term = 1; term <= 3; term += 1) {
+    lab.apply({ time_out: { replica: 2 } });
+  }
+  const step = click(lab, { kind: "message", id }, "Deliver now");
+  expect(step).toMatch(/by a changed rule.*Rejected R3's entries/);
+  expect(answerTo(lab, { message: { message: id } })).toMatch(/a changed rule let.*rejected it/);
+});
+
 test("an old leader's snapshot is rejected, even where a changed rule accepts old entries", ({
   lab,
 }) => {

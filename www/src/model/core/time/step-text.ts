@@ -151,9 +151,14 @@ function differences(
   }));
 }
 
-/** Gives only a replica's first decision, and the first broken rule, because a step may settle many reads at once. */
+/**
+ * Gives only a replica's first decision, and the first broken rule, because a step may settle many reads at once.
+ * If a changed rule lets an old message through, the decision on that message counts too.
+ */
 function reasonText({ id, decisions }: Difference, rules?: Rules): string {
-  const given = [decisions.find((decision) => !isBroken(decision)), decisions.find(isBroken)];
+  const [first, second] = decisions.filter((decision) => !isBroken(decision));
+  const isTaken = first && "older_term" in first && first.older_term.decision === "taken";
+  const given = [first, isTaken && second, decisions.find(isBroken)];
   const reasons = decisions.flatMap((decision, at) =>
     given.includes(decision)
       ? decisionText(decision, decisions[at + 1], comparesLengths(rules, id))
