@@ -1,6 +1,7 @@
 //! Exports a stretch of a run as text for other tools.
 
 use js_sys::JSON;
+use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
@@ -9,7 +10,8 @@ use super::error::{argument, refused};
 use super::simulation::Simulation;
 use super::values::{branch_id, events_at_once, give, whole};
 use crate::sim::TraceProgress;
-use crate::sim::causality::Happening;
+use crate::sim::causality::{Happening, What};
+use crate::sim::notice::TraceEvent;
 use raftarium::export::{ExportFormat, Stretch};
 
 /// The maximum number of happenings in an export. More would take too much of a page's memory.
@@ -85,6 +87,11 @@ impl Simulation {
 
 /// Serializes a happening with the browser's `JSON.stringify`.
 fn json(happening: &Happening) -> String {
+    let mut happening = happening.clone();
+    // A file has only the English explanation.
+    if let What::Noted(TraceEvent::Stuck { text, .. }) = &mut happening.what {
+        *text = Text::Plain(String::new());
+    }
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     let value = happening.serialize(&serializer);
     let text = value.ok().and_then(|it| JSON::stringify(&it).ok());

@@ -191,3 +191,15 @@ test("a program exports too, and is told what is wrong", ({ lab }) => {
   expect(simulation.exported("history")).toContain('"initial":null');
   expect(lab.digest).toBe(digest);
 });
+
+test("the trace of a stall has its explanation in English alone", ({ lab }) => {
+  // Saving a vote takes longer than the election timeout.
+  const disk = { write_latency: { fixed: { us: 320_000 } } };
+  lab.open({ replicas: 3, seed: 1, disk }, 20_000_000);
+  lab.simulation.export(0, 0, 20_000_000);
+  lab.simulation.exportOn(100_000);
+  const lines = lab.simulation.exported("jsonl").split("\n");
+  const stall = lines.find((line) => line.includes('"stuck"'));
+  expect(stall).toContain('"why":');
+  expect(stall).not.toContain('"text":');
+});
