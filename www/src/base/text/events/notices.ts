@@ -134,7 +134,6 @@ const NOTICES: Cases<TraceEvent, string> = {
   // --- alarms ---
   stale_read: (read) =>
     joined("sentences", [staleReadText(read), sentence(match(read.voided_by, VOIDED))]),
-  // `src/wasm/rules.rs` adds the field `text`.
   stuck: ({ text }) => worded(text),
   violated: ({ violation }) => violationText(violation),
 };

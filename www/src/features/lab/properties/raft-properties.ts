@@ -6,7 +6,7 @@ import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/standings.json" with { type: "json" };
 import type { Moment, PropertyReport } from "../../../../pkg/raftarium.js";
 import { noticeText } from "../../../base/text/events/notices.js";
-import { diskFaultText, violationText } from "../../../base/text/events/violations.js";
+import { diskFaultText } from "../../../base/text/events/violations.js";
 import { listed, replicaName, seconds } from "../../../base/text/names.js";
 import { joined, say, shown, worded } from "../../../base/text/say.js";
 import { Part } from "../../../cluster/ui/part.js";
@@ -76,13 +76,7 @@ export class RaftProperties extends Part {
     const { breach, trial } = standing;
     if (breach) {
       const time = this.#wayTo({ events: breach.event, at_us: breach.at_us }, standing);
-      // Only the view's copy of this violation says whether a second vote caused it.
-      const view =
-        standing.name === "write-before-send" ? this.controller.shown.frame?.view : undefined;
-      const explained =
-        view && [view.violation, ...view.broken].find((it) => it && "write_before_send" in it);
-      const what = explained ? violationText(explained) : noticeText(breach);
-      return shown(words.breached, { time, what });
+      return shown(words.breached, { time, what: noticeText(breach) });
     }
     if (!trial) {
       return words.never_tested;
