@@ -2,6 +2,7 @@
 import words from "../../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../../src/text/en/stages.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
+import { HAS_SOLUTIONS } from "./has-solutions.js";
 import skeleton from "./skeleton.js?raw";
 import { CORRECT_REPLICA, solutionOf, solvedBy } from "./solutions.js";
 
@@ -13,34 +14,49 @@ export interface Example {
   readonly hints: readonly string[];
 }
 
-/** Makes a puzzle: the correct replica, with the code `place` replaced by `fault`. */
-function puzzle(name: string, place: string, fault: string, hints: string[]): Example {
+/** Returns the correct replica, with the code `place` replaced by `fault`. */
+function withBug(place: string, fault: string): string | undefined {
   // Git may have converted the file to Windows line endings.
-  const code = CORRECT_REPLICA?.replaceAll("\r", "").replace(place, fault);
+  return CORRECT_REPLICA?.replaceAll("\r", "").replace(place, fault);
+}
+
+/** The code of each puzzle. Even these pieces of the correct replica stay out of a build without solutions. */
+const PUZZLES = HAS_SOLUTIONS
+  ? [
+      withBug(
+        "  else propose(",
+        '  else if (command.type === "read") reply(client, command, apply(command));\n  else propose(',
+      ),
+      withBug(
+        "body.lastTerm === lastTerm ? body.last < last() : body.lastTerm < lastTerm",
+        "body.last === last() ? body.lastTerm < lastTerm : body.last < last()",
+      ),
+      withBug("if (log[index]?.term !== entry.term) log.splice(", "log.splice("),
+    ]
+  : [];
+
+function puzzle(name: string, code: string | undefined, hints: string[]): Example {
   return { name, about: words.puzzle_about, code, hints };
 }
 
 /** The examples, by the names that addresses use. These names must not change. */
 export const EXAMPLES = {
   skeleton: { name: words.skeleton, code: skeleton, hints: [] },
-  "puzzle-1": puzzle(
-    words.puzzle_1,
-    "  else propose(",
-    '  else if (command.type === "read") reply(client, command, apply(command));\n  else propose(',
-    [words.puzzle_1_look, words.puzzle_1_where, words.puzzle_1_solution],
-  ),
-  "puzzle-2": puzzle(
-    words.puzzle_2,
-    "body.lastTerm === lastTerm ? body.last < last() : body.lastTerm < lastTerm",
-    "body.last === last() ? body.lastTerm < lastTerm : body.last < last()",
-    [words.puzzle_2_look, words.puzzle_2_where, words.puzzle_2_solution],
-  ),
-  "puzzle-3": puzzle(
-    words.puzzle_3,
-    "if (log[index]?.term !== entry.term) log.splice(",
-    "log.splice(",
-    [words.puzzle_3_look, words.puzzle_3_where, words.puzzle_3_solution],
-  ),
+  "puzzle-1": puzzle(words.puzzle_1, PUZZLES[0], [
+    words.puzzle_1_look,
+    words.puzzle_1_where,
+    words.puzzle_1_solution,
+  ]),
+  "puzzle-2": puzzle(words.puzzle_2, PUZZLES[1], [
+    words.puzzle_2_look,
+    words.puzzle_2_where,
+    words.puzzle_2_solution,
+  ]),
+  "puzzle-3": puzzle(words.puzzle_3, PUZZLES[2], [
+    words.puzzle_3_look,
+    words.puzzle_3_where,
+    words.puzzle_3_solution,
+  ]),
   right: { name: words.right, about: words.right_about, code: CORRECT_REPLICA, hints: [] },
 } satisfies Record<string, Example>;
 
