@@ -89,7 +89,9 @@ impl Simulation {
 fn json(happening: &Happening) -> String {
     let mut happening = happening.clone();
     // A file has only the English explanation.
-    if let What::Noted(TraceEvent::Stuck { text, .. }) = &mut happening.what {
+    if let What::Noted(notice) = &mut happening.what
+        && let TraceEvent::Stuck { text, .. } = &mut **notice
+    {
         *text = Text::Plain(String::new());
     }
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
