@@ -262,10 +262,6 @@ pub struct LogView {
     pub first_index: LogIndex,
     /// The terms of the entries shown, in order.
     pub terms: Vec<Term>,
-    /// A short label for each entry shown, in the format of
-    /// [`World::log_commands`](super::World::log_commands). This is `None` unless the caller requests it,
-    /// because a view is taken for every frame.
-    pub commands: Option<Vec<String>>,
     /// The index of the last entry.
     pub last_index: LogIndex,
     /// The term of the last entry, if a snapshot has replaced the whole log.

@@ -282,7 +282,6 @@ fn log_view(log: &Log) -> LogView {
             .entries_from(first_index)
             .map(|entry| entry.term)
             .collect(),
-        commands: None,
         last_index,
         snapshot_term: is_replaced.then(|| log.last().term),
     }

@@ -7,7 +7,7 @@ use super::capture::known;
 use super::refused::Refused;
 use crate::server::Server;
 use crate::view::short::short;
-use crate::view::{EntryView, LogRange, LogsView, TermRun, View};
+use crate::view::{EntryView, LogRange, LogsView, TermRun};
 
 /// The maximum number of terms reported for a log. Only the newest terms are included.
 const RUNS_MAX: usize = 256;
@@ -50,17 +50,6 @@ impl World {
             differ,
             runs: runs(log),
         }
-    }
-
-    /// Returns a view of the world that also includes the commands in each log
-    /// ([`LogView::commands`](crate::view::LogView)).
-    pub fn view_with_commands(&self) -> View {
-        let mut view = self.view();
-        for replica in &mut view.replicas {
-            let (id, log) = (replica.id, &mut replica.log);
-            log.commands = Some(commands(self.server(id), log.first_index, log.terms.len()));
-        }
-        view
     }
 
     /// Returns `count` numbers for each replica, one per log index from `first` on, concatenated in the order

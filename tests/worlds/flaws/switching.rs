@@ -184,9 +184,11 @@ fn fault(dice: &mut Pcg32) -> Value {
 /// Calls the queries that the page makes, on a possibly damaged world.
 fn look_at(world: &World) {
     world.logs();
-    for seen in world.view_with_commands().replicas {
+    for seen in world.view().replicas {
         let (replica, index) = (seen.id, seen.log.last_index);
         world.replica_detail(replica, 10).unwrap();
+        let (first, count) = (seen.log.first_index, seen.log.terms.len());
+        world.log_commands(replica, first, count).unwrap();
         world.explain(Question::Replica { replica });
         world.explain(Question::Vote { replica });
         world.explain(Question::Read { replica });

@@ -4,7 +4,7 @@ use raftarium_raft::kv::Operation;
 use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sim::action::Action;
 
-use super::{R1, R2, R3, led_by_r1, put, seen};
+use super::{R1, R3, led_by_r1, put};
 
 fn ask(operation: Operation) -> Action {
     Action::Request {
@@ -55,12 +55,6 @@ fn each_entry_of_a_log_has_a_short_description() {
     ];
     assert_eq!(commands, wanted);
     assert!(world.log_commands(ReplicaId(4), LogIndex(1), 1).is_err());
-
-    // A view includes the commands only on request.
-    assert_eq!(seen(&world, R2).log.commands, None);
-    let view = world.view_with_commands();
-    let log = &view.replicas[1].log;
-    assert_eq!(log.commands.as_deref(), Some(&commands[..log.terms.len()]));
 }
 
 #[test]
