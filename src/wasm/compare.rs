@@ -1,12 +1,12 @@
 //! Two branches side by side.
 
+use raftarium::sim::{CompareProgress, Comparison};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::error::refused;
 use super::simulation::Simulation;
 use super::values::{branch_id, events_at_once, give, whole};
-use crate::sim::{CompareProgress, Comparison};
 
 #[wasm_bindgen]
 impl Simulation {
@@ -46,7 +46,7 @@ impl Simulation {
     /// Returns the result of the comparison, or `undefined` before it is done.
     pub fn comparison(&self) -> Result<Option<Ts<Comparison>>, JsValue> {
         let compare = self.comparing.as_ref();
-        let comparison = compare.and_then(crate::sim::Compare::comparison);
+        let comparison = compare.and_then(raftarium::sim::Compare::comparison);
         comparison.as_ref().map(give).transpose()
     }
 }

@@ -1,12 +1,12 @@
 //! Lists and recognises the course's test files.
 
+use raftarium::course::{Choice, shipped};
+use raftarium::document::{Document, Kind};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::values::{give, json_text};
-use crate::document::{Document, Kind};
-use raftarium::course::{Choice, shipped};
 
 /// A test file that ships.
 #[derive(Serialize, Tsify)]

@@ -2,14 +2,14 @@
 //! module.
 
 use js_sys::{Error, Object, Reflect};
+use raftarium::sim::scenario::ScenarioError;
+use raftarium::sim::{Refused, ReplayError, TimelineError};
 use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::values::give_text;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::{Refused, ReplayError, TimelineError};
 
 /// The kind of a failed call's error. A call that fails throws an `Error` with this code, and changes
 /// nothing.

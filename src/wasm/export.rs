@@ -1,6 +1,10 @@
 //! Exports a stretch of a run as text for other tools.
 
 use js_sys::JSON;
+use raftarium::export::{ExportFormat, Stretch};
+use raftarium::sim::TraceProgress;
+use raftarium::sim::causality::{Happening, What};
+use raftarium::sim::notice::TraceEvent;
 use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::Ts;
@@ -9,10 +13,6 @@ use wasm_bindgen::prelude::*;
 use super::error::{argument, refused};
 use super::simulation::Simulation;
 use super::values::{branch_id, events_at_once, give, whole};
-use crate::sim::TraceProgress;
-use crate::sim::causality::{Happening, What};
-use crate::sim::notice::TraceEvent;
-use raftarium::export::{ExportFormat, Stretch};
 
 /// The maximum number of happenings in an export. More would take too much of a page's memory.
 const HAPPENINGS_MAX: u32 = 100_000;

@@ -1,4 +1,4 @@
-//! The boundary to JavaScript: exposes a [`Timeline`](crate::sim::Timeline). Results are plain data,
+//! The boundary to JavaScript: exposes a [`Timeline`](raftarium::sim::Timeline). Results are plain data,
 //! arguments are validated, and one module converts all errors. A wasm module that links this crate
 //! gets all its exports.
 //!
@@ -58,7 +58,6 @@ pub use texts::{RuleTexts, harm_of, rule_texts};
 pub use trace::{CutsSince, HappeningField, HappeningKind, TraceBeginning};
 
 use error::throw;
-use raftarium::{document, flaw, kv, raft, sim};
 use wasm_bindgen::prelude::*;
 
 /// Panics become readable messages on the console.

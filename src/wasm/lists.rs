@@ -1,15 +1,15 @@
 //! The scenarios and flaws that ship.
 
+use raftarium::flaw::Flaw;
+use raftarium::raft::variant::Variant;
+use raftarium::sim::scenario::{self, Rule, RuleName, Scenario, Shipped};
+use raftarium::sim::view::{MessageKind, RuleView};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::error::scenario_error;
 use super::values::give;
-use crate::flaw::Flaw;
-use crate::raft::variant::Variant;
-use crate::sim::scenario::{self, Rule, RuleName, Scenario, Shipped};
-use crate::sim::view::{MessageKind, RuleView};
 
 /// The menu entry of a shipped scenario.
 #[derive(Serialize, Tsify)]

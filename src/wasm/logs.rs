@@ -1,14 +1,14 @@
 //! The logs side by side, and the progress of the narration.
 
 use js_sys::Float64Array;
+use raftarium::raft::LogIndex;
+use raftarium::sim::view::{EntryView, LogsView, StoryMoment};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::error::refused;
 use super::simulation::Simulation;
 use super::values::{give, js_number, replica_id, small, whole};
-use crate::raft::LogIndex;
-use crate::sim::view::{EntryView, LogsView, StoryMoment};
 
 #[wasm_bindgen]
 impl Simulation {

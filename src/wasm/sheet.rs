@@ -1,6 +1,7 @@
 //! The student's side of an exercise: deriving the seed from the student number, joining the solutions into
 //! one hand-in code, and checking that code.
 
+use raftarium::lesson::{self, Replayer};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -8,7 +9,6 @@ use wasm_bindgen::prelude::*;
 use super::error::scenario_error;
 use super::lesson::{link_error, read};
 use super::values::give;
-use raftarium::lesson::{self, Replayer};
 
 /// The result of one graded task.
 #[derive(Serialize, Tsify)]

@@ -1,5 +1,12 @@
 //! Gives the page the core's sentences, as keys and arguments that it can translate.
 
+use raftarium::flaw::Flaw;
+use raftarium::sim::Tracing;
+use raftarium::sim::action::Action;
+use raftarium::sim::property::harm::{HarmReport, Party};
+use raftarium::sim::scenario::RuleName;
+use raftarium::sim::violation::Violation;
+use raftarium::sim::why::Explanation;
 use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -7,13 +14,6 @@ use wasm_bindgen::prelude::*;
 
 use super::simulation::Simulation;
 use super::values::{give, give_text, take, take_action};
-use crate::flaw::Flaw;
-use crate::sim::Tracing;
-use crate::sim::action::Action;
-use crate::sim::property::harm::{HarmReport, Party};
-use crate::sim::scenario::RuleName;
-use crate::sim::violation::Violation;
-use crate::sim::why::Explanation;
 
 /// The description of a flaw or a variant.
 #[derive(Serialize, Tsify)]

@@ -2,6 +2,12 @@
 //! details of a single happening.
 
 use js_sys::{Float64Array, Uint8Array, Uint32Array};
+use raftarium::raft::Decision;
+use raftarium::sim::causality::{
+    Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
+};
+use raftarium::sim::view::LinkView;
+use raftarium::sim::{TraceProgress, Tracing};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -9,12 +15,6 @@ use wasm_bindgen::prelude::*;
 use super::error::{argument, refused};
 use super::simulation::Simulation;
 use super::values::{branch_id, endpoint, give, js_number, place, small, whole};
-use crate::raft::Decision;
-use crate::sim::causality::{
-    Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
-};
-use crate::sim::view::LinkView;
-use crate::sim::{TraceProgress, Tracing};
 
 /// The offset of each field within a happening of `Simulation.traced()`.
 #[wasm_bindgen]

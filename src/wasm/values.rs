@@ -1,18 +1,18 @@
 //! Converts values to and from JavaScript, and validates them.
 
 use js_sys::{JSON, JsString, Number, Object};
+use raftarium::raft::{NUMBER_MAX, ReplicaId};
+use raftarium::sim::BranchId;
+use raftarium::sim::action::Action;
+use raftarium::sim::causality::Place;
+use raftarium::sim::scenario::from_json;
+use raftarium::sim::view::Endpoint;
 use raftarium_sentence::Text;
 use serde::{Serialize, de::DeserializeOwned};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::error::{SimulationErrorCode, action_error, argument, argument_error, throw};
-use crate::raft::{NUMBER_MAX, ReplicaId};
-use crate::sim::BranchId;
-use crate::sim::action::Action;
-use crate::sim::causality::Place;
-use crate::sim::scenario::from_json;
-use crate::sim::view::Endpoint;
 
 /// Converts plain data to a JavaScript value.
 pub fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {

@@ -1,14 +1,14 @@
 //! Gives the facts that explanations of the shown world refer to.
 
+use raftarium::raft::LogIndex;
+use raftarium::sim::causality::Trail;
+use raftarium::sim::scenario::action::Action;
+use raftarium::sim::{CandidateFetch, StrandedFollower, Tracing};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::simulation::Simulation;
 use super::values::{give, replica_id, take, whole};
-use crate::raft::LogIndex;
-use crate::sim::causality::Trail;
-use crate::sim::scenario::action::Action;
-use crate::sim::{CandidateFetch, StrandedFollower, Tracing};
 
 #[wasm_bindgen]
 impl Simulation {
