@@ -23,6 +23,7 @@ use super::coverage::Goal;
 use super::monitor::{Monitor, leads};
 use super::nemesis::star;
 use super::run::Run;
+use crate::kv::Operation;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::rng::Pcg32;
 use crate::sim::World;
@@ -297,11 +298,31 @@ impl Run {
                     unrest.what = format!("{} after {passed_us} us", unrest.what);
                     return Err(unrest);
                 }
-                Err(_) => self.pass(LOOK_US)?,
+                Err(_) => {
+                    self.replace_no_op(rest, &view)?;
+                    self.pass(LOOK_US)?;
+                }
             }
         }
         self.is_at_rest = true;
         rest.check(&self.world, &mut self.monitor)
+    }
+
+    /// Sends a command if the leader correctly has no entry of its own term, and no client is about to give it one.
+    /// Only such an entry commits the older ones (§5.4.2), and replaces a deposed leader's entries in other logs.
+    fn replace_no_op(&mut self, rest: &LivenessCore, view: &View) -> Result<(), Broken> {
+        let leader = rest.leader(view).and_then(|it| self.world.memory_of(it.id));
+        if self.world.scenario().rules.has_no_opening_entry()
+            && leader.is_some_and(|(leader, _)| leader.log().last().term < leader.term())
+            && view.clients.iter().all(|client| client.current.is_none())
+        {
+            self.apply(&Action::Request {
+                client: None,
+                operation: Operation::Get { key: "x".into() },
+                reads: None,
+            })?;
+        }
+        Ok(())
     }
 }
 

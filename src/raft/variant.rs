@@ -161,6 +161,12 @@ variants! {
         effect: empty_probes_effect,
         source: "thesis §3.5",
     }
+    NoOpeningEntry = "no-opening-entry" {
+        kind: Correct,
+        title: no_opening_entry,
+        effect: no_opening_entry_effect,
+        source: "Raft §5.4.2, Figure 2",
+    }
 }
 
 impl Variant {
@@ -191,9 +197,14 @@ impl Variant {
         self.description().kind
     }
 
-    /// True if stories and the laboratory offer the variant.
+    /// True if the laboratory and the command line offer the variant.
     pub fn is_offered(self) -> bool {
         matches!(self.kind(), VariantKind::Correct | VariantKind::Bug)
+    }
+
+    /// True if a story may name the variant. A story has its own setting for the no-op, and reads by read index.
+    pub fn is_offered_in_stories(self) -> bool {
+        self.is_offered() && self != Self::NoOpeningEntry
     }
 
     /// Returns one short sentence that says what changes.

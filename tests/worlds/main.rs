@@ -9,6 +9,7 @@ mod flaws;
 mod goals;
 mod lab;
 mod lessons;
+mod no_opening_entry;
 mod node;
 #[path = "../support/pins.rs"]
 mod pins;

@@ -354,7 +354,8 @@ impl Draw<'_, '_> {
         let key = key.unwrap_or("x").into();
         let by_index =
             self.future.world.view().protocol.reads == ReadMode::Log {} && !self.one_in(4);
-        let reads = by_index.then_some(ReadMode::ReadIndex { followers: false });
+        let is_allowed = !self.future.world.scenario().rules.has_no_opening_entry();
+        let reads = (by_index && is_allowed).then_some(ReadMode::ReadIndex { followers: false });
         self.send_request(at, Operation::Get { key }, reads);
     }
 

@@ -38,6 +38,7 @@ mod words;
 use litemap::LiteMap;
 use progress::{ChangeProgress, CommitProgress, ElectionProgress, FirstSnapshot, Newcomer};
 use raftarium_raft::kv::ClientId;
+use raftarium_raft::variant::Variant;
 use raftarium_raft::{Leader, LogIndex, ProgressState, Replica, ReplicaId};
 use raftarium_sentence::Text;
 use reach::Reach;
@@ -322,7 +323,10 @@ impl Watchdog {
         timeouts: &Timeouts,
     ) -> Option<Report> {
         let (id, term, index) = (leader.id(), leader.term(), leader.commit_index());
-        let waits = leader.log().last_index() > index;
+        // Without a no-op, the entries of older terms correctly wait for a client's command (§5.4.2).
+        let awaits_command =
+            leader.log().last().term < term && leader.flaws().has_variant(Variant::NoOpeningEntry);
+        let waits = leader.log().last_index() > index && !awaits_command;
         let like = waits.then_some(CommitProgress {
             leader: TermLeader { id, term },
             commit_index: index,

@@ -6,8 +6,8 @@ use raftarium_sentence::{Text, ToText, display_in_english, sentence};
 
 use crate::client::QUEUE_MAX;
 use crate::property::violation::Violation;
-use crate::scenario::ScenarioError;
 use crate::scenario::action::{MessageId, Target};
+use crate::scenario::{NeedsNoOp, ScenarioError};
 use crate::view::Status;
 
 include!(concat!(env!("OUT_DIR"), "/refused.rs"));
@@ -78,6 +78,8 @@ pub enum Refused {
     NoTransfer(TransferDecision),
     /// No snapshot can be taken, because the last snapshot already covers everything that has been applied.
     NoSnapshot(CompactDecision),
+    /// The action needs a leader's no-op, which the run's rules omit.
+    NeedsNoOp(NeedsNoOp),
     /// The action is of a kind that only the simulator schedules, such as a finished disk write, and it is
     /// not the next scheduled event.
     NotDue,
@@ -110,6 +112,7 @@ impl Refused {
             Self::NoChange(decision) => sentence!(no_change, reason = decision.text()),
             Self::NoTransfer(decision) => sentence!(no_handover, reason = decision.text()),
             Self::NoSnapshot(decision) => sentence!(no_snapshot, reason = decision.text()),
+            Self::NeedsNoOp(feature) => feature.text(),
             Self::NotDue => sentence!(not_due),
         }
     }

@@ -25,6 +25,9 @@ pub(super) fn resolve(
     mut action: Action,
     rng: &mut Pcg32,
 ) -> Result<Action, Refused> {
+    if let Some(feature) = world.scenario.rules.refusal(&action) {
+        return Err(Refused::NeedsNoOp(feature));
+    }
     match &mut action {
         Action::Request { client, .. } => {
             must_have_room(world, *client.get_or_insert(ClientId(1)))?;

@@ -93,6 +93,9 @@ impl Script {
             holders.push(replica(word, &self.names)?);
         }
         for Token { text, .. } in rules {
+            if text == Variant::NoOpeningEntry.name() {
+                return Err(sentence!(syntax_no_opening_entry));
+            }
             let Some(name) = find_rule(text) else {
                 let meant = nearest(text, &rule_names());
                 return Err(suggesting(meant, sentence!(syntax_unknown_rule, text)));
@@ -115,7 +118,7 @@ impl Script {
 /// The two settings are synonyms: each accepts any `Flaw`, and any `Variant` of Raft that is offered to users.
 pub(in crate::story) fn rule_names() -> Vec<&'static str> {
     let variants = Variant::all()
-        .filter(|variant| variant.is_offered())
+        .filter(|variant| variant.is_offered_in_stories())
         .map(Variant::name);
     Flaw::all().map(Flaw::name).chain(variants).collect()
 }
@@ -135,7 +138,7 @@ fn split_at_preposition(words: &[Token]) -> Result<(&[Token], &[Token]), Text> {
 /// Returns the bug or the variant with this name, unless `rule_names` omits it.
 fn find_rule(name: &str) -> Option<RuleName> {
     match RuleName::by_name(&name.to_ascii_lowercase())? {
-        RuleName::Variant(variant) if !variant.is_offered() => None,
+        RuleName::Variant(variant) if !variant.is_offered_in_stories() => None,
         rule => Some(rule),
     }
 }

@@ -90,7 +90,7 @@ fn the_stories_of_the_manual_play_to_their_end() {
 
 #[test]
 fn each_variant_has_a_story_that_differs_without_it() {
-    for variant in Variant::all().filter(|variant| variant.is_offered()) {
+    for variant in Variant::all().filter(|variant| variant.is_offered_in_stories()) {
         let text = example(variant.name());
         let without: Vec<&str> = text
             .lines()

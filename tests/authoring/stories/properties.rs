@@ -58,7 +58,7 @@ fn random_line(rng: &mut Pcg32, is_sound: bool, leader: &str) -> String {
 fn grow(seed: u64) -> RandomStory {
     let mut rng = Pcg32::new(seed, 4);
     let is_sound = seed % 3 < 2;
-    let variants = Variant::all().filter(|variant| variant.is_offered());
+    let variants = Variant::all().filter(|variant| variant.is_offered_in_stories());
     let rules: Vec<&str> = variants
         .map(Variant::name)
         .chain(Flaw::all().map(Flaw::name))

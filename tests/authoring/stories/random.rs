@@ -136,7 +136,7 @@ fn random_stories_break_nothing_and_show_the_logs_of_their_recording() {
 #[test]
 fn random_stories_with_any_bug_can_be_drawn() {
     let variants = Variant::all()
-        .filter(|variant| variant.is_offered())
+        .filter(|variant| variant.is_offered_in_stories())
         .map(Variant::name);
     let bugs: Vec<&str> = variants.chain(Flaw::all().map(Flaw::name)).collect();
     for seed in seeds(0..40) {

@@ -60,6 +60,13 @@ test("a flawed scenario says so over the stage, in the menu, the narration and t
   await expect(cluster.getByRole("note")).toHaveCount(0);
 });
 
+test("Raft without the no-op is a variant, which has no warning", async ({ sharedPage: page }) => {
+  const cluster = await openPage(page);
+  await call(cluster, (it) => it.open({ replicas: 3, rules: ["no-opening-entry"] }, 1));
+  await expect(cluster.getByRole("note")).toContainText("appends no no-op");
+  await expect(cluster.getByText("Planted flaw")).toHaveCount(0);
+});
+
 test("a second vote is named, and so is the only replica with the bug", ({ lab }) => {
   lab.open({
     replicas: 3,

@@ -169,7 +169,7 @@ impl Leader {
         core.timeout = core.settings().heartbeat_ticks;
         if core.breaks(Flaw::NoEntryAtStart) {
             effects.note_flaw(Flaw::NoEntryAtStart); // flaw
-        } else if !core.uses(Variant::OmitsNoOp) {
+        } else if !core.uses(Variant::OmitsNoOp) && !core.uses(Variant::NoOpeningEntry) {
             core.append_own(Payload::Noop, effects);
         }
         self.begin_round();

@@ -47,7 +47,10 @@ impl Leader {
         let uncommitted_max = core.settings().uncommitted_bytes_max;
         // Accept an oversized command if nothing else is uncommitted, because it could otherwise never be
         // accepted.
-        if uncommitted > uncommitted_max && self.uncommitted_bytes > 0 {
+        // Without a no-op, the same holds for a term's first command, which alone can commit the older ones.
+        let opens_term =
+            || core.uses(Variant::NoOpeningEntry) && core.durable.log.last().term < self.term; // variant
+        if uncommitted > uncommitted_max && self.uncommitted_bytes > 0 && !opens_term() {
             return ProposalDecision::TooMuchUncommitted {
                 bytes: uncommitted as u64,
                 bytes_max: uncommitted_max as u64,
