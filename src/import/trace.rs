@@ -181,7 +181,7 @@ impl Trace {
         };
         let failure = match Violation::deserialize(broken) {
             Ok(violation) => {
-                let property = violation.property();
+                let property = violation.blamed_property();
                 let title = format!("A property is broken: {}", property.name);
                 let failure = self.draft.report(at_us, &title, &violation.to_string());
                 failure.causes = vec![failure::Cause::Imported(

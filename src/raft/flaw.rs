@@ -239,7 +239,7 @@ flaws! {
         title: sends_before_write,
         effect: sends_before_write_effect,
         source: STABLE_STORAGE,
-        caught_by: ["write-before-send"],
+        caught_by: ["write-before-send", "election-safety", "leader-completeness"],
     }
     SnapshotDropsTail = "snapshot-drops-tail" {
         title: snapshot_drops_tail,

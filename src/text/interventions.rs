@@ -156,6 +156,11 @@ pub fn action(action: &Action) -> String {
         Action::Reseed { seed } => sentence!(reseed, seed),
         Action::BreakRule { flaw } => sentence!(break_rule, flaw = flaw.name()),
         Action::MendRule { flaw } => sentence!(mend_rule, flaw = flaw.name()),
+        Action::SetStoppedBy { ref stopped_by } => match stopped_by.as_deref() {
+            None => sentence!(stop_at_any),
+            Some([]) => sentence!(stop_at_none),
+            Some(names) => sentence!(stop_at, names = names.join(", ")),
+        },
     };
     text.english()
 }

@@ -192,7 +192,7 @@ pub(crate) fn decimal_seconds(us: u64) -> String {
 
 /// Returns the announcement of a violation: its description, and then the property that must hold.
 fn violated(violation: &Violation) -> String {
-    let statement = violation.property().statement;
+    let statement = violation.blamed_property().statement;
     let violated = sentence!(violated, violation).english();
     format!("{violated}\n{:14}{statement}", "")
 }

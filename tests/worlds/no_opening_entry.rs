@@ -112,7 +112,13 @@ fn the_adversary_finds_no_failure() {
     for seed in seeds(20..120).chain([11]) {
         let replica = seed.is_multiple_of(5).then_some(ReplicaId(1));
         let rules = Rules::fixes().with(RuleName::Variant(Variant::NoOpeningEntry), replica);
-        let run = simulate(seed, &Changes { rules, ..Changes::default() });
+        let run = simulate(
+            seed,
+            &Changes {
+                rules,
+                ..Changes::default()
+            },
+        );
         assert_eq!(run.failure, None);
         if replica.is_some() {
             assert_eq!(run.case.replay(|_| ()).unwrap().0, None);

@@ -119,7 +119,7 @@ fn the_instruments_run_with_the_rules() {
         "faults": [], "faults_max": 0, "for_us": 100_000, "seed": 1,
     });
     let report = search(&read(&order.to_string()).unwrap(), |_| false).unwrap();
-    assert_eq!(report.find.unwrap().property, Some("write-before-send"));
+    assert_eq!(report.find.unwrap().property, Some("election-safety"));
 
     let situation = json!({ "recorded": { "recording": recording, "for_us": 100_000 } });
     let order = json!({ "situation": situation, "sides": [{}, {}] });

@@ -157,6 +157,15 @@ impl Trials {
         for notice in notices {
             self.hear(world, notice);
         }
+        // A second vote has no notice of its own.
+        if let Some(violation) = world.second_vote().cloned() {
+            let notice = Notice {
+                at_us: self.now.at_us,
+                event: self.now.events,
+                what: TraceEvent::Violated { violation },
+            };
+            self.on_breach(property::ONE_VOTE_A_TERM, &notice);
+        }
     }
 
     pub(super) fn last_of(&self, property: &Property) -> Option<Trial> {
@@ -272,7 +281,9 @@ impl Trials {
             } => self.note(Occasion::Read, replica, 0),
             TraceEvent::Answered { replica, .. } => self.note(Occasion::Wrote, replica, 0),
             TraceEvent::StaleRead { .. } => self.on_breach(property::NO_STALE_READ, notice),
-            TraceEvent::Violated { ref violation } => self.on_breach(violation.property(), notice),
+            TraceEvent::Violated { ref violation } => {
+                self.on_breach(violation.blamed_property(), notice);
+            }
             _ => {}
         }
     }

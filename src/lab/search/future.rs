@@ -1,13 +1,15 @@
 //! One future of a search: its moves, and whether it has reached the goal or violated a property.
 
+use super::harm::Harm;
 use super::{FaultKind, SearchOrder};
 use crate::lab::past::{Past, election_us};
 use crate::sim::action::Action;
 use crate::sim::lease::BrokenLease;
 use crate::sim::notice::{Stuck, TraceEvent};
-use crate::sim::property::NO_STALE_READ;
+use crate::sim::property::{NO_STALE_READ, Property};
 use crate::sim::scenario::StoryEvent;
 use crate::sim::view::LinkView;
+use crate::sim::violation::Violation;
 use crate::sim::{Recorder, World, narration_event};
 
 /// The maximum number of events in a future. A very busy world ends early, which leaves time for other
@@ -15,6 +17,7 @@ use crate::sim::{Recorder, World, narration_event};
 const EVENTS_MAX: u64 = 200_000;
 
 /// The common starting point of all futures of a search.
+#[derive(Clone)]
 pub(super) struct Present<'a> {
     pub(super) world: World,
     pub(super) order: &'a SearchOrder,
@@ -27,6 +30,10 @@ pub(super) struct Present<'a> {
     /// The action that comes next in the recording, if any. Each future must start at once with a different
     /// action, so that it forks a new branch and does not continue the recorded one.
     recorded_next: Option<Action>,
+    /// The action with which each future goes on past violations, if it does.
+    pub(super) going_on: Option<Action>,
+    /// The only failure that counts in a search without a goal, if not every failure does.
+    harm: Option<Harm>,
 }
 
 impl<'a> Present<'a> {
@@ -40,8 +47,31 @@ impl<'a> Present<'a> {
             election_us: election_us(&world),
             cuts: view.cuts,
             recorded_next: pending.into_iter().next().map(|it| it.action),
+            going_on: None,
+            harm: None,
             order,
             world,
+        }
+    }
+
+    /// Returns a copy whose futures go on past other violations, towards the harm or else the order's goal.
+    pub(super) fn towards(&self, harm: Option<Harm>) -> Self {
+        let stopped_by = if let Some(harm) = harm {
+            harm.properties().iter().map(|it| it.name.into()).collect()
+        } else {
+            let asked = self
+                .order
+                .goal
+                .iter()
+                .filter_map(|goal| goal.broken.clone());
+            asked.filter(|name| name != "any").collect()
+        };
+        Self {
+            going_on: Some(Action::SetStoppedBy {
+                stopped_by: Some(stopped_by),
+            }),
+            harm,
+            ..self.clone()
         }
     }
 }
@@ -88,11 +118,41 @@ impl<'a> Future<'a> {
         done.filter_map(|it| FaultKind::of(&it.action))
     }
 
-    /// Returns the property whose violation stopped the world, or else one that was violated in this future.
+    /// Returns the properties that were violated in this future, in that order.
+    pub(super) fn broken(&self) -> impl Iterator<Item = &'static Property> {
+        let new = &self.world.broken()[self.present.world.broken().len()..];
+        let violations = new.iter().chain(self.world.violation());
+        violations.map(Violation::blamed_property)
+    }
+
+    /// Returns the property that shows the harm that the search looks for. Without such a harm, returns the
+    /// property that was violated last.
     pub(super) fn property(&self) -> Option<&'static str> {
-        let new = self.world.broken().get(self.present.world.broken().len());
-        let broken = self.world.violation().or(new);
-        broken.map(|it| it.property().name).or(self.noticed)
+        match self.present.harm {
+            Some(harm) => harm.shown_by(self.broken(), &self.world).map(|it| it.name),
+            None => self.broken().last().map(|it| it.name).or(self.noticed),
+        }
+    }
+
+    /// Returns a start from which only the harm counts that this future's flaw promises, if it promises one.
+    pub(super) fn towards_harm(&self) -> Option<Present<'a>> {
+        let harm = Harm::after(self.property()?, &self.world)?;
+        let mut start = self.present.towards(Some(harm));
+        if harm.shown_by(self.broken(), &self.world).is_some() {
+            start.going_on = None;
+        }
+        Some(start)
+    }
+
+    /// Repeats the moves of another future, and waits for their effects.
+    pub(super) fn play(&mut self, moves: &[Move]) {
+        for step in moves {
+            match *step {
+                Move::Do(ref action) => self.act(action.clone()),
+                Move::Wait { us, until } => self.wait_for(until, us),
+            };
+        }
+        self.wait(self.present.settle_us);
     }
 
     pub(super) fn is_found(&self) -> bool {

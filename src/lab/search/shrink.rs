@@ -4,9 +4,9 @@
 //! another seed a timer may expire by itself, and a new solution may work quite differently. So shrinking
 //! also tries random variations.
 
+use super::SearchReport;
 use super::draw::{self, draw_reseed, place};
 use super::future::{Future, Move};
-use super::{Find, SearchReport};
 use crate::adversary::shrink::simpler::renumbered;
 use crate::raft::ReplicaId;
 use crate::rng::Pcg32;
@@ -23,14 +23,7 @@ pub(super) fn shrink(
     report: &mut SearchReport,
     mut should_continue: impl FnMut(&SearchReport) -> bool,
 ) {
-    report.shrinking = true;
-    report.find = Some(Find {
-        interventions: found.world.interventions().into(),
-        at: Moment::of(&found.world),
-        property: found.property(),
-        actions_before: cost(&found).actions,
-        worlds: report.worlds,
-    });
+    report.announce(&found);
     if should_continue(report) {
         let shortened = report.events;
         Shrinker {
@@ -166,13 +159,7 @@ impl<'a> Shrinker<'a, '_> {
 
     fn play(&mut self, moves: &[Move]) -> Option<Future<'a>> {
         let mut future = Future::new(self.best.present);
-        for step in moves {
-            match *step {
-                Move::Do(ref action) => future.act(action.clone()),
-                Move::Wait { us, until } => future.wait_for(until, us),
-            };
-        }
-        future.wait(future.present.settle_us);
+        future.play(moves);
         self.weigh(future)
     }
 

@@ -3,8 +3,9 @@
 use raftarium_sentence::{Template, Text, template};
 use serde::{Deserialize, Serialize};
 
-use super::SearchReport;
 use super::future::Future;
+use super::{Find, SearchReport};
+use crate::sim::Moment;
 use crate::sim::action::Action;
 use crate::sim::scenario::StoryEvent;
 
@@ -71,13 +72,13 @@ pub struct Tried {
     pub times: u64,
 }
 
-/// How many futures a broken property has stopped.
+/// The number of futures that broke a property first, and did not reach the goal.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Stopped {
     /// The name of the violated property.
     pub property: &'static str,
-    /// The number of futures that the violation stopped.
+    /// The number of futures.
     pub times: u64,
 }
 
@@ -108,6 +109,18 @@ impl SearchReport {
         }
     }
 
+    /// Reports a successful future, which the search will now try to improve.
+    pub(super) fn announce(&mut self, found: &Future<'_>) {
+        self.shrinking = true;
+        self.find = Some(Find {
+            interventions: found.world.interventions().into(),
+            at: Moment::of(&found.world),
+            property: found.property(),
+            actions_before: found.world.interventions().len(),
+            worlds: self.worlds,
+        });
+    }
+
     pub(super) fn count(&mut self, future: &Future<'_>) {
         self.worlds += 1;
         self.events += future.events();
@@ -127,8 +140,10 @@ impl SearchReport {
         {
             *times += u64::from(part.since.is_some());
         }
-        if let Some(violation) = future.world.violation().filter(|_| !future.is_found()) {
-            let property = violation.property().name;
+        if !future.is_found()
+            && let Some(first) = future.broken().next()
+        {
+            let property = first.name;
             match self.stopped.iter_mut().find(|it| it.property == property) {
                 Some(stopped) => stopped.times += 1,
                 None => self.stopped.push(Stopped { property, times: 1 }),

@@ -54,6 +54,7 @@ choice!(Action, "an action" {
     45: Reseed { 1: seed },
     46: BreakRule { 1: flaw },
     47: MendRule { 1: flaw },
+    48: SetStoppedBy { 1: stopped_by },
 });
 
 names!(UnfinishedWrite, "an outcome of an interrupted disk write" { 0: Lost, 1: Torn, 2: Kept });

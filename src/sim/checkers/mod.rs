@@ -54,6 +54,7 @@ mod never_back;
 mod no_stale_read;
 mod prepared_successor;
 mod requests;
+mod sent_votes;
 mod spared;
 mod state_machine_safety;
 #[cfg(test)]
@@ -78,6 +79,7 @@ use raftarium_raft::{
     ReplicaId, Term,
 };
 use requests::Requests;
+use sent_votes::SentVotes;
 use spared::Spared;
 use state_machine_safety::StateMachineSafety;
 
@@ -106,6 +108,7 @@ pub(super) struct Checkers {
     equal_state: EqualState,
     requests: Requests,
     no_stale_read: NoStaleRead,
+    sent_votes: SentVotes,
     /// The properties whose violation does not stop the world.
     spared: Spared,
 }
@@ -131,9 +134,19 @@ impl Checkers {
         }
     }
 
+    /// Changes the properties whose violations stop the world, which are given as to [`Self::new`].
+    pub(super) fn stop_by(&mut self, stopped_by: Option<&[String]>) {
+        self.spared.stopped_by = stopped_by.map(Into::into);
+    }
+
     /// Returns the violations that did not stop the world, at most one (the first) per property.
     pub(super) fn broken(&self) -> &[Violation] {
         self.spared.broken()
+    }
+
+    /// Returns the earliest vote that a replica has sent after another in the same term.
+    pub(super) fn second_vote(&self) -> Option<&Violation> {
+        self.sent_votes.second.as_ref()
     }
 
     /// Records a violation that does not stop the world.
@@ -279,6 +292,7 @@ impl Checkers {
         message: &Message,
         disk_of: impl Fn(ReplicaId) -> &'a Durable,
     ) -> Result<(), Violation> {
+        self.sent_votes.on_send(message);
         let mut spare = |it| self.spared.take(it);
         let (from, to) = (disk_of(message.from), disk_of(message.to));
         write_before_send::on_send(message, from).or_else(&mut spare)?;

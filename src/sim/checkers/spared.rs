@@ -8,7 +8,7 @@ use crate::property::violation::{Ratchet, Violation};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spared {
     /// The names of the properties that stop the world; `None` if all do.
-    stopped_by: Option<Arc<[String]>>,
+    pub(super) stopped_by: Option<Arc<[String]>>,
     broken: Vec<Violation>,
 }
 

@@ -124,9 +124,11 @@ impl AfterEvent<'_> {
             return find(self.writes, write).is_some_and(|write| self.is_written(goal, write));
         }
         let mut broken = world.violation().into_iter().chain(world.broken());
-        goal.broken
-            .as_ref()
-            .is_some_and(|name| broken.any(|it| name == "any" || name == it.property().name))
+        match goal.broken.as_deref() {
+            Some("any") => broken.next().is_some(),
+            Some(name) => (broken.chain(world.second_vote())).any(|it| it.property().name == name),
+            None => false,
+        }
     }
 
     /// True if the server's replica satisfies all qualifying fields of a `replica` condition.

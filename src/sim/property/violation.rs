@@ -216,6 +216,18 @@ pub enum Violation {
 }
 
 impl Violation {
+    /// Returns the property to name to a reader. That is [`Self::property`], except for a second vote: the checkers
+    /// catch it because the disk lacks it, but the disk is not at fault.
+    pub fn blamed_property(&self) -> &'static Property {
+        match self {
+            Self::WriteBeforeSend {
+                first_vote: Some(_),
+                ..
+            } => property::ONE_VOTE_A_TERM,
+            _ => self.property(),
+        }
+    }
+
     /// Describes the violation in a clause, for translation.
     pub fn text(&self) -> Text {
         self.harm(&|_| None).text

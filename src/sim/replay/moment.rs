@@ -94,6 +94,7 @@ pub(super) fn is_fault(action: &Action) -> bool {
             | Action::SetTiming { .. }
             | Action::SetSnapshots { .. }
             | Action::SetWorkload { .. }
+            | Action::SetStoppedBy { .. }
             | Action::Reseed { .. }
     )
 }

@@ -367,6 +367,12 @@ pub enum Action {
         /// The rule to restore, named like `flaw` in a scenario.
         flaw: Flaw,
     },
+    /// From now on, only these properties stop the run when they are broken.
+    SetStoppedBy {
+        /// Their names, written like `stopped_by` in a scenario. By default, any broken property stops the run.
+        #[serde(default)]
+        stopped_by: Option<Vec<String>>,
+    },
 }
 
 impl Action {

@@ -23,6 +23,7 @@ pub(crate) enum Concern {
     Clients,
     /// The world itself, which stores a setting and passes it on to servers and clients.
     Everyone,
+    Checkers,
 }
 
 macro_rules! kinds {
@@ -94,6 +95,7 @@ kinds! {
     45: Reseed, "reseed", Everyone;
     46: BreakRule, "break_rule", Everyone;
     47: MendRule, "mend_rule", Everyone;
+    48: SetStoppedBy, "set_stopped_by", Checkers;
 }
 
 /// A field of an action that names a replica.

@@ -206,6 +206,7 @@ impl Watchdog {
             | Action::Return { .. }
             | Action::Mislead { .. }
             | Action::SetWorkload { .. }
+            | Action::SetStoppedBy { .. }
             | Action::Reseed { .. }
             | Action::ChangeMembership { .. }
             | Action::TakeSnapshot { .. }

@@ -185,7 +185,7 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
 
 /// Explains which property was broken, and what is to blame.
 fn violated(world: &World, violation: &Violation, at: &str) -> Explanation {
-    let property = violation.property();
+    let property = violation.blamed_property();
     let reason = violation.text();
     let what = if world.broken().contains(violation) {
         sentence!(property_broken, at, reason)

@@ -27,6 +27,11 @@ impl World {
             Concern::Message => self.act_on_message(action),
             Concern::Links => self.act_on_links(action),
             Concern::Clients => self.step_clients(ClientInput::Act(action)),
+            Concern::Checkers => {
+                if let Action::SetStoppedBy { stopped_by } = action {
+                    self.observers.checkers.stop_by(stopped_by.as_deref());
+                }
+            }
             Concern::Everyone => {
                 self.act_on_servers(action);
                 // A setting for a single replica affects neither the defaults nor the clients.

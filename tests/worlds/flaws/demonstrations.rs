@@ -7,6 +7,7 @@ use raftarium::sim::World;
 use raftarium::sim::notice::{Notice, Stuck, TraceEvent};
 use raftarium::sim::scenario::{Scenario, Shipped, demonstrations};
 
+use super::harm::promised;
 use super::pins::{self, Shown};
 use crate::pins::is_update;
 use crate::seeds::seeds;
@@ -33,7 +34,7 @@ fn play_with(scenario: &Scenario, seed: u64) -> Played {
 }
 
 impl Played {
-    /// The property that is broken first, with the event and the time.
+    /// The property that has stopped the run or else was broken first, with the event and the time.
     fn broken(&self) -> Option<(&'static str, u64, u64)> {
         if let Some(violation) = self.world.violation() {
             let world = &self.world;
@@ -41,6 +42,7 @@ impl Played {
         }
         self.notices.iter().find_map(|notice| {
             let property = match &notice.what {
+                TraceEvent::Violated { violation } => violation.property().name,
                 TraceEvent::StaleRead { .. } => "no-stale-read",
                 TraceEvent::Stuck { what, .. } => match what {
                     Stuck::Election { .. } => "leader-emerges",
@@ -65,7 +67,7 @@ fn shown(flaw: Flaw, file: &Shipped) -> Shown {
     let Some((property, event, at_us)) = played.broken() else {
         panic!("{name} shows nothing");
     };
-    assert!(flaw.caught_by().contains(&property), "{name}: {property}");
+    assert!(promised(flaw).contains(&property), "{name}: {property}");
     let skipped = |it: &Notice| matches!(it.what, TraceEvent::Skipped { .. });
     assert!(!played.notices.iter().any(skipped), "{name}");
     let seed = flawed.seed.expect("it has a seed");
@@ -107,13 +109,21 @@ fn every_demonstration_holds_for_every_seed() {
         let name = flaw.name();
         for seed in seeds_for(&flawed) {
             let broken = play_with(&flawed, seed).broken();
-            let fits = broken.is_some_and(|(property, ..)| flaw.caught_by().contains(&property));
+            let fits = broken.is_some_and(|(property, ..)| promised(flaw).contains(&property));
             if !fits {
                 failing.push(format!("{name} with seed {seed}: {broken:?}"));
             }
         }
     }
     assert!(failing.is_empty(), "{failing:#?}");
+}
+
+#[test]
+fn an_early_handover_leaves_the_cluster_without_a_leader() {
+    let scenario = Shipped::by_name("transfers-too-early").unwrap().scenario();
+    let mut world = World::new(scenario, 1);
+    world.run_until(1_500_000);
+    assert_eq!(world.view().leader, None);
 }
 
 #[test]

@@ -10,6 +10,7 @@
 //! ```
 
 mod demonstrations;
+pub(crate) mod harm;
 mod hunt;
 mod pins;
 mod switching;

@@ -215,7 +215,9 @@ fn broken_is_what_the_checkers_say() {
         let mut it = Observed::new(shipped.scenario());
         it.run_until(2_000_000);
         let violations = it.world.broken().iter().chain(it.world.violation());
-        let mut names: BTreeSet<_> = violations.map(|it| it.property().name).collect();
+        let violations = violations.chain(it.world.second_vote());
+        let names = violations.map(|it| it.blamed_property().name);
+        let mut names: BTreeSet<_> = names.collect();
         names.extend((it.world.counters().stale_reads > 0).then_some("no-stale-read"));
         let all = it.trials.report(&it.world);
         let broken = all.iter().filter(|it| it.state == PropertyState::Broken);
@@ -228,6 +230,21 @@ fn broken_is_what_the_checkers_say() {
         seen.extend(names);
     }
     assert!(seen.len() >= 10, "{seen:?}");
+}
+
+#[test]
+fn a_second_vote_breaks_one_vote_a_term_and_blames_the_disk_only_if_it_was_not_written() {
+    for (name, blames_disk) in [
+        ("votes-twice", false),
+        ("vote-not-persisted", true),
+        ("sends-before-write", true),
+    ] {
+        let mut it = Observed::shipped(name);
+        it.run_until(1_000_000);
+        let is_broken = |property| it.standing(property).state == PropertyState::Broken;
+        assert!(is_broken("one-vote-a-term"), "{name}");
+        assert_eq!(is_broken("write-before-send"), blames_disk, "{name}");
+    }
 }
 
 #[test]

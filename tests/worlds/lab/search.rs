@@ -1,6 +1,7 @@
 //! Tests searching from a moment: the results are real, short and within the search's limits, and correct
 //! Raft yields none.
 
+use raftarium::flaw::Flaw;
 use raftarium::lab::read;
 use raftarium::lab::search::{FaultKind, Find, SearchOrder, SearchReport, search};
 use raftarium::sim::action::Action;
@@ -8,6 +9,9 @@ use raftarium::sim::scenario::{Scenario, demonstrations};
 use raftarium::sim::view::RoleKind;
 use raftarium::sim::{Goal, Moment, Recording, Timeline, World};
 use serde_json::{Value, json};
+
+use crate::flaws::harm::promised;
+use crate::seeds::seeds;
 
 fn order(recording: &Value) -> SearchOrder {
     let faults =
@@ -55,6 +59,22 @@ fn replayed(order: &SearchOrder, find: &Find) -> World {
     world
 }
 
+fn shows_harm(name: &str, order: &SearchOrder, find: &Find) -> bool {
+    let flaw = Flaw::by_name(name).unwrap();
+    promised(flaw).contains(&find.property.unwrap())
+        && (flaw != Flaw::TransfersTooEarly || replayed(order, find).view().leader.is_none())
+}
+
+/// Returns an order for a cluster in which every violation stops the run, as on the page.
+fn planted(name: &str, replicas: u16) -> SearchOrder {
+    in_world(Scenario {
+        flaw: Flaw::by_name(name),
+        replicas,
+        candidates_catch_up: false,
+        ..Scenario::default()
+    })
+}
+
 /// The flaws that the search does not find within [`EVENTS_MAX`] events.
 const NOT_FOUND: [&str; 3] = ["heeds-removed", "newcomers-vote", "older-snapshot"];
 
@@ -72,7 +92,8 @@ fn the_search_finds_a_short_run_for_all_flaws_but_three() {
         }
         let flaw = scenario.flaw.expect("it is a demonstration");
         let order = in_world(scenario);
-        let is_short = |find: &Find| find.interventions.len() <= known;
+        let is_short =
+            |find: &Find| find.interventions.len() <= known && shows_harm(name, &order, find);
         let report = search(&order, |report| {
             report.events < EVENTS_MAX && !report.find.as_ref().is_some_and(is_short)
         });
@@ -81,7 +102,10 @@ fn the_search_finds_a_short_run_for_all_flaws_but_three() {
         let Some(find) = find else {
             continue;
         };
-        assert!(is_short(&find), "{name}: longer than its demonstration");
+        assert!(
+            is_short(&find),
+            "{name}: harmless, or longer than its demonstration: {find:?}"
+        );
         let mut world = replayed(&order, &find);
         assert_eq!(world.why_idle(flaw), None, "{name} has made a difference");
         let last = format!(
@@ -93,12 +117,98 @@ fn the_search_finds_a_short_run_for_all_flaws_but_three() {
                 .take(3)
                 .collect::<Vec<_>>()
         );
-        match world.violation() {
+        match world.violation().or(world.broken().last()) {
             Some(violation) => assert_eq!(Some(violation.property().name), find.property),
             None => assert!(
                 last.contains("Stuck") || last.contains("StaleRead"),
                 "{name}: {last}"
             ),
+        }
+    }
+}
+
+#[test]
+fn the_search_goes_on_past_a_lesser_violation_to_the_promised_harm() {
+    for (name, replicas) in [
+        ("votes-twice", 5),
+        ("vote-not-persisted", 5),
+        ("vote-forgotten", 5),
+        ("sends-before-write", 5),
+        ("half-is-majority", 4),
+        ("union-quorum", 5),
+        ("snapshot-without-sessions", 5),
+        ("transfers-too-early", 5),
+    ] {
+        for seed in seeds(1..4) {
+            let order = SearchOrder {
+                seed,
+                ..planted(name, replicas)
+            };
+            let is_harm = |it: &SearchReport| {
+                it.find
+                    .as_ref()
+                    .is_some_and(|find| shows_harm(name, &order, find))
+            };
+            let report = search(&order, |it| it.events < EVENTS_MAX && !is_harm(it)).unwrap();
+            assert!(
+                is_harm(&report),
+                "{name} with seed {seed}: {:?}",
+                report.find
+            );
+            let find = report.find.unwrap();
+            let world = replayed(&order, &find);
+            let last = world.violation().or(world.broken().last());
+            assert_eq!(last.map(|it| it.property().name), find.property);
+        }
+    }
+}
+
+#[test]
+fn a_question_goes_on_past_other_violations() {
+    for name in ["votes-twice", "vote-not-persisted"] {
+        for property in ["election-safety", "one-vote-a-term"] {
+            let goal = Goal::from_json(&json!({ "broken": property }).to_string()).ok();
+            let order = SearchOrder {
+                goal,
+                ..planted(name, 5)
+            };
+            let report = search(&order, |it| it.find.is_none() && it.events < EVENTS_MAX);
+            let world = replayed(&order, &report.unwrap().find.expect(name));
+            let mut broken = world.violation().into_iter().chain(world.second_vote());
+            assert!(broken.any(|it| it.property().name == property), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_search_that_cannot_reach_the_harm_reports_the_first_violation() {
+    // Only a crash loses the vote.
+    let mut order = planted("vote-not-persisted", 3);
+    order.faults = vec![FaultKind::Partitions, FaultKind::Timeouts];
+    let find = search(&order, |_| true).unwrap().find.unwrap();
+    assert_eq!(find.property, Some("write-before-send"));
+    assert_eq!(find.interventions, []);
+    order.goal = Goal::from_json(r#"{"broken":"election-safety"}"#).ok();
+    let report = within(&order, 20);
+    assert_eq!(report.find, None);
+    assert_eq!(report.stopped[0].property, "write-before-send");
+}
+
+/// In a browser, a panic would end the search.
+#[test]
+fn no_flaw_causes_a_panic_in_futures_that_go_on() {
+    for (name, scenario, _) in flawed() {
+        for seed in seeds(1..2) {
+            println!("{name} with seed {seed}");
+            let order = SearchOrder {
+                goal: Goal::from_json(r#"{"leaders":9}"#).ok(),
+                seed,
+                ..in_world(Scenario {
+                    stopped_by: None,
+                    ..scenario.clone()
+                })
+            };
+            assert_eq!(within(&order, 150).find, None);
         }
     }
 }

@@ -71,6 +71,19 @@ test("one click finds a broken rule, as a branch, a link and a curve", async ({
   await expect(cluster.locator("raft-chance svg")).toHaveCount(0);
 });
 
+test("a second vote leads on to two leaders, and is not blamed on the disk", async ({ page }) => {
+  const { cluster, search } = await openSearch(page);
+  await call(cluster, (it) => it.open({ replicas: 3, flaw: "votes-twice" }, 1));
+  await breakIt(cluster);
+  await expect(search.locator(".verdict")).toContainText("This breaks Election Safety");
+  await expect(search.locator(".steps")).toContainText("goes on past broken properties");
+  expect(leadersIn(await view(cluster))).toHaveLength(2);
+  await showTab(cluster, "Properties");
+  const property = (name: string) => cluster.locator(`[data-property="${name}"]`);
+  await expect(property("one-vote-a-term")).toContainText("voted twice");
+  await expect(property("write-before-send")).not.toHaveClass("broken");
+});
+
 test("two leaders exist, but never in one term", async ({ page }) => {
   const { cluster, search } = await openSearch(page);
   await showTab(cluster, "Search");

@@ -77,7 +77,7 @@ test("a second vote is named, and so is the only replica with the bug", ({ lab }
   });
   lab.playUntil(() => lab.controller.halted);
   const { failure } = lab.controller.state;
-  expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3,");
+  expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3.");
   expect(failure).toContain("Planted flaw in R2");
 });
 

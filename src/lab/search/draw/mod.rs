@@ -5,6 +5,8 @@
 //! cases need a series of leaders with minimal quorums, each interrupted at a critical event. The episodes
 //! aim at that. They never look at which rules the replicas break.
 
+mod beyond;
+
 use super::FaultKind;
 use super::future::{Future, Move, Present};
 use crate::kv::{ClientId, Operation};
@@ -35,6 +37,14 @@ pub(super) fn future<'a>(present: &'a Present<'a>, rng: &mut Pcg32) -> Future<'a
     };
     let reseed = draw_reseed(draw.rng);
     draw.future.act(reseed);
+    if let Some(action) = &present.going_on {
+        draw.future.act(action.clone());
+        if draw.one_in(2) {
+            draw.go_beyond_a_violation();
+            draw.future.wait_until_settled();
+            return draw.future;
+        }
+    }
     // Sometimes inject just one fault. The world may already be one fault away from a violation, and the
     // usual episodes would repair it first.
     if draw.one_in(8) {

@@ -6,6 +6,7 @@
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::{ClientId, Operation};
 
+use super::scenario::stopping_properties;
 use super::{
     DELAY_US_MAX, KEY_BYTES_MAX, NUMBER_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX,
     apart, inside, rate, replica, size, within,
@@ -50,6 +51,7 @@ fn values(action: &Action, replicas: u16) -> Valid {
         Action::SetTiming { timing, .. } => inside("timing", timing.validate()),
         Action::SetSnapshots { snapshots } => inside("snapshots", snapshots.validate()),
         Action::SetWorkload { workload } => inside("workload", workload.validate()),
+        Action::SetStoppedBy { stopped_by } => stopping_properties(stopped_by.as_deref()),
         Action::Request {
             client,
             operation,

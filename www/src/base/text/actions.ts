@@ -153,6 +153,12 @@ const ACTIONS: Cases<Action, string> = {
     flaw === NO_OPENING_NO_OP
       ? words.no_ops_begin
       : say(words.mend_rule, { flaw: flawTitle(flaw) }),
+  set_stopped_by: ({ stopped_by: names }) => {
+    if (!names) {
+      return words.stop_at_any;
+    }
+    return names.length === 0 ? words.stop_at_none : say(words.stop_at, { names: listed(names) });
+  },
   reseed: ({ seed }) => say(words.reseed, { seed: String(seed) }),
 };
 

@@ -239,4 +239,4 @@ const MENDED = /^(heal|restart|resume|rejoin|unclog|return|replace|release|mend)
  * their first leader with a timeout.
  */
 const HARMLESS =
-  /^(request|time_out|tick|deliver|persist|wake|offer|leave|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;
+  /^(request|time_out|tick|deliver|persist|wake|offer|leave|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload|stopped_by))/;
