@@ -118,14 +118,15 @@ fn our_own_exports_agree() {
 
 #[test]
 fn our_own_export_fails_by_the_property_that_its_world_broke() {
-    let trace = exported("jsonl src/sim/scenario/shipped/flaws/votes-twice.json --until 1");
+    let trace =
+        exported("jsonl src/sim/scenario/shipped/editions/votes-twice.5d65c44a.json --until 1");
     let run = read(Form::Trace, &trace);
     assert_eq!(
         run.failure.map(|it| (it.at_us, it.title, it.what)),
         Some((
             116_000,
-            "A property is broken: write-before-send".into(),
-            "R3 voted twice in term 1, for R1 and then for R2, and its disk holds only the first vote".into()
+            "A property is broken: one-vote-a-term".into(),
+            "R3 voted twice in term 1, for R1 and then for R2".into()
         ))
     );
     let newer = read(Form::Trace, &trace.replace("write_before_send", "unheard"));

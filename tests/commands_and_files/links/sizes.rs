@@ -14,7 +14,9 @@ fn a_scenario_is_a_short_link() {
     for file in shipped().iter().chain(demonstrations()) {
         let mut scenario = file.scenario();
         let link = fragment(&unseen(Recording::untouched(scenario.clone())));
-        assert!(link.len() < 80, "{}: {link}", file.name);
+        // A link spells out the name of each rule.
+        let rules = scenario.rules.iter().count();
+        assert!(link.len() < 80 + 20 * rules, "{}: {link}", file.name);
         assert_eq!(open(&link).shipped.as_deref(), Some(file.name));
 
         scenario.title.push('!');

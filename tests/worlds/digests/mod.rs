@@ -65,7 +65,7 @@ fn lives_are_what_they_were() {
 }
 
 /// The behaviour number that files and links carry, and the hash of the pins that belong to that number.
-const COUNTED: (u32, u64) = (5, 6_982_789_107_883_617_442);
+const COUNTED: (u32, u64) = (5, 6_719_961_003_566_733_284);
 
 /// The number of lines of `TABLE` in that hash. A further scenario is no new behaviour.
 const COUNTED_LINES: usize = 102;

@@ -140,11 +140,18 @@ test("every demonstration shows its flaw at its very event", { tag: "@all" }, ({
   controller.speed = 20;
   for (const { name, property, event } of sizes) {
     lab.open(name);
-    expect(textIn(lab.render(RaftFlaw))).toBe(textOf(name));
+    const [warning = ""] = textIn(lab.render(RaftFlaw)).split("Variant of Raft");
+    expect(warning.trim()).toBe(textOf(name));
+    // This flaw's harm is a time without a leader, so nothing stops its run.
+    if (name === "transfers-too-early") {
+      lab.playUntil(() => lab.alarms.length > 0 && lab.view.leader === undefined);
+      continue;
+    }
     lab.playUntil(() => !controller.playing);
     expect(controller.state.failure).toContain(haltText(property));
     expect(controller.state.failure).toContain(`${textOf(name)}. The simulation`);
-    expect(lab.alarms, name).toHaveLength(1);
+    // A run that goes on to the flaw's harm has also reported the violations on its way.
+    expect(lab.alarms, name).toHaveLength(1 + lab.view.broken.length);
     if (property === "no-stale-read" || NEVER.includes(property)) {
       // Time ran on to the end of the frame, so seek back to the violation.
       controller.goTo(controller.state.journal.find(({ alarms }) => alarms)?.event ?? 0);
