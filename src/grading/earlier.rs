@@ -15,6 +15,8 @@ pub(super) struct Earlier {
     pub(super) dropped: Vec<String>,
     /// A description of each value in the other columns for which the new table has no successor.
     pub(super) removed: Vec<String>,
+    /// A description of each note that the new table lacks. The teacher may have typed it, so only `--force` drops it.
+    pub(super) notes: Vec<String>,
 }
 
 /// The students of a table that the grader writes.
@@ -205,6 +207,19 @@ impl<'a> MatchedRows<'a> {
             }
         }
         earlier
+    }
+
+    /// Returns a description of each old cell in this new column that is not among the column's new cells.
+    pub(super) fn missing_from(&self, column: usize, new: &[Row]) -> Vec<String> {
+        let kept: BTreeSet<&str> = new.iter().map(|row| row.cell(column)).collect();
+        let cells = self
+            .rows
+            .iter()
+            .map(|&(row, _)| (row, self.cell(row, column)));
+        cells
+            .filter(|(_, cell)| is_value(cell) && !kept.contains(cell))
+            .map(|(row, cell)| named_value(&self.key(row, &self.new.name), cell))
+            .collect()
     }
 
     fn cell(&self, row: &'a Row, new_column: usize) -> &'a str {

@@ -140,7 +140,7 @@ impl Grading {
         Err(ReasonToKeep { text, is_final })
     }
 
-    /// Returns the part of a refusal that lists the dropped and the changed marks, if there are any. The caller's advice
+    /// Returns the part of a refusal that lists the marks and notes that would be lost, if there are any. The caller's advice
     /// follows it. `is_in_place` is true if the file is the input that gets the points.
     fn lost_marks(&mut self, is_in_place: bool) -> Result<Option<String>, ScenarioError> {
         let changed = self.finish()?.changed_marks(is_in_place);
@@ -157,6 +157,9 @@ impl Grading {
             sentences.push(format!(
                 "{list} To keep them, write them into a file for --answers."
             ));
+        }
+        if let Some(list) = values_warning("drop notes", &self.earlier.notes) {
+            sentences.push(format!("{list} To keep them, copy them into another file."));
         }
         let text = sentences.join(" It would also ");
         Ok((!text.is_empty()).then(|| format!("{text} Otherwise grade without them")))
@@ -206,6 +209,11 @@ impl Grading {
         copied.retain(|column| !computed.contains(column));
         let mut matched = MatchedRows::new(old, &columns, &students);
         matched.match_unchanged(&copied);
+        let is_notes = |column: &usize| {
+            headings.is_some_and(|row| row.cell(*column).eq_ignore_ascii_case("notes"))
+        };
+        let notes = computed.clone().find(is_notes);
+        let lost_notes = notes.map_or_else(Vec::new, |column| matched.missing_from(column, &new));
 
         // An export without points, and the results of another homework or class, have the same columns too.
         let is_graded_export = has_results
@@ -234,6 +242,7 @@ impl Grading {
         if has_results {
             let would_drop = |student, mark: &str| sheet.would_drop(student, mark);
             self.earlier = matched.earlier(points, &copied, would_drop);
+            self.earlier.notes = lost_notes;
         }
         Ok(match lost {
             Some(cell) => Effect::Loses(cell.into()),
