@@ -243,6 +243,8 @@ test("an old message that a changed rule lets through is still rejected for its 
   }
   const step = click(lab, { kind: "message", id }, "Deliver now");
   expect(step).toMatch(/by a changed rule.*Rejected R3's entries/);
+  // “Why?” finds an arrived message only in a trace.
+  happeningsOf(lab.simulation);
   expect(answerTo(lab, { message: { message: id } })).toMatch(/a changed rule let.*rejected it/);
 });
 
