@@ -15,8 +15,6 @@ mod requests;
 #[doc(hidden)]
 pub mod translation;
 
-#[doc(hidden)]
-pub use crate::figure::words as figure;
 pub use decisions::decision;
 pub use interventions::action;
 pub(crate) use notices::decimal_seconds;

@@ -47,9 +47,8 @@ fn faults_in(folder: &str, prefix: &str, order: &str) -> Vec<String> {
     for (level, module) in order.iter().enumerate() {
         for file in files_of(&folder.join(module)) {
             let source = fs::read_to_string(&file).expect("the module exists");
-            // A re-export only keeps a former public path.
             let code: String = (source.lines().map(str::trim))
-                .filter(|line| !line.starts_with("//") && !line.starts_with("pub use "))
+                .filter(|line| !line.starts_with("//"))
                 .collect();
             let names = code.split(prefix).skip(1).flat_map(first_names);
             let upward = names.filter(|name| order[level + 1..].contains(name));

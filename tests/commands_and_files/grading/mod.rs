@@ -13,8 +13,8 @@ mod platforms;
 mod random;
 mod tables;
 
-use raftarium::grading::{Grading, GradingOptions};
-use raftarium::lesson::{Lesson, Sheet, hand_in};
+use raftarium::grading::{Grading, GradingOptions, Sheet};
+use raftarium::lesson::{Lesson, hand_in};
 use raftarium::sim::action::Action;
 use raftarium::sim::{SeekRequest, SeekTo, Timeline};
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Tests fair grading: student numbers, identical codes, and clusters that need no action.
 
-use raftarium::grading::GradingOptions;
-use raftarium::lesson::{Lesson, Sheet, join_codes};
+use raftarium::grading::{GradingOptions, Sheet};
+use raftarium::lesson::{Lesson, join_codes};
 
 use super::{
     CRASH, CUT_OFF, code, exercise, grade, grade_case, points, solution, ten_points, try_grade,

@@ -2,7 +2,8 @@
 //! else is.
 
 use raftarium::document::Document;
-use raftarium::lesson::{Lesson, Sheet, Task, grade, hand_in, is_exercise};
+use raftarium::grading::Sheet;
+use raftarium::lesson::{Lesson, Task, grade, hand_in, is_exercise};
 use raftarium::link::{self, Shared, SharedView};
 use raftarium::sim::action::Action;
 use raftarium::sim::{Recording, SeekRequest, SeekTo, Timeline};
