@@ -194,7 +194,8 @@ impl Audit {
         let mut history = History::default();
         while timeline.world().events() < events && history.step(&mut timeline) {
             let world = timeline.world();
-            if !world.events().is_multiple_of(period) || world.violation().is_some() {
+            let is_broken = world.violation().is_some() || !world.broken().is_empty();
+            if !world.events().is_multiple_of(period) || is_broken {
                 continue;
             }
             self.moments += 1;
