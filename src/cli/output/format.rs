@@ -1,7 +1,6 @@
 //! Recognises the files that an option writes, in this version or an earlier one. Only the contents count, because
 //! users' own files have the same extensions.
 
-use quick_xml::events::Event;
 use raftarium::entrance::InputKind;
 use raftarium::export::ExportFormat;
 use serde_json::Value;
@@ -10,16 +9,6 @@ use xxhash_rust::xxh64::xxh64;
 use super::{Existing, Refusal};
 use crate::cli::files;
 
-/// The root of each of our pictures begins with these attributes. A drawing program that saves one reorders them.
-const SVG_ATTRIBUTES: [&str; 7] = [
-    "xmlns",
-    "viewBox",
-    "width",
-    "height",
-    "font-family",
-    "font-size",
-    "role",
-];
 /// The beginning of the element that holds a report's run, up to the number of its edition.
 const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
 /// The words before the checksum at the end of a shrunk scenario's story.
@@ -51,11 +40,11 @@ impl Format {
             return Ok(());
         }
         let name = match self {
-            Self::Svg => "a picture that Raftarium drew",
+            Self::Svg => "an unedited picture that Raftarium drew",
             Self::Report => "a report that Raftarium wrote",
             Self::Scenario => "an unedited result of `shrink`",
             Self::Case => "a run that `replay`, `shrink` or `swarm` saved",
-            Self::Export(_) => "recognisable as an export in this format",
+            Self::Export(_) => "recognisable as an unedited export in this format",
             Self::Gradescope => "a result that --gradescope wrote",
         };
         Err(old.refusal(format!(
@@ -68,13 +57,35 @@ impl Format {
         let text = files::decoded(bytes);
         let json = || text.parse::<Value>().unwrap_or_default();
         match self {
-            Self::Svg => is_our_picture(&text),
+            Self::Svg | Self::Export(ExportFormat::Tla) => self.is_unedited(&text),
             Self::Report => is_report(&text),
             Self::Scenario => has_its_checksum(&json()),
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
-            Self::Export(format) => is_export(format, &text),
+            Self::Export(ExportFormat::Jsonl) => InputKind::of(&text) == Some(InputKind::Trace),
+            // Nothing distinguishes the other formats from a user's own diagram, trace or history.
+            Self::Export(_) => false,
         }
+    }
+
+    /// Returns the comment that ends a file with this text, in a format that people retouch. Its checksum ignores
+    /// white space, which Git and editors change.
+    pub(super) fn last_line(self, text: &str) -> Option<String> {
+        let (opening, closing) = match self {
+            Self::Svg => ("<!--", " -->"),
+            Self::Export(ExportFormat::Tla) => (r"\*", ""),
+            _ => return None,
+        };
+        let printed: String = text.split_whitespace().collect();
+        let checksum = xxh64(printed.as_bytes(), 0) >> u32::BITS;
+        Some(format!(
+            "{opening} Raftarium, checksum {checksum:08x}{closing}"
+        ))
+    }
+
+    fn is_unedited(self, text: &str) -> bool {
+        let parts = text.trim_end().rsplit_once('\n');
+        parts.is_some_and(|(body, last)| self.last_line(body).as_deref() == Some(last))
     }
 }
 
@@ -107,27 +118,6 @@ fn story_in(json: &mut Value) -> Option<&mut String> {
     match json.pointer_mut(path)? {
         Value::String(story) => Some(story),
         _ => None,
-    }
-}
-
-fn is_our_picture(text: &str) -> bool {
-    let text = text.trim();
-    let Ok(Event::Start(root)) = quick_xml::Reader::from_str(text).read_event() else {
-        return false;
-    };
-    let attributes = root.attributes().flatten().take(SVG_ATTRIBUTES.len());
-    let names = attributes.map(|attribute| attribute.key.into_inner());
-    // Notes may begin with a pasted picture, and continue after it.
-    names.eq(SVG_ATTRIBUTES.map(str::as_bytes)) && text.ends_with("</svg>")
-}
-
-fn is_export(format: ExportFormat, text: &str) -> bool {
-    let first_line = text.lines().next().unwrap_or_default();
-    match format {
-        ExportFormat::Jsonl => InputKind::of(text) == Some(InputKind::Trace),
-        ExportFormat::Tla => first_line == "---- MODULE RaftariumTrace ----",
-        // Nothing distinguishes the other formats from a user's own diagram, trace or history.
-        _ => false,
     }
 }
 

@@ -5,6 +5,7 @@ mod format;
 pub(super) mod replace;
 mod stream;
 
+use std::borrow::Cow;
 use std::fs::{self, File};
 use std::io::{Cursor, Read};
 use std::path::{Path, PathBuf};
@@ -56,6 +57,8 @@ pub(super) struct Output {
     name: PathBuf,
     /// The path that is replaced, or `None` for a stream.
     target: Option<PathBuf>,
+    /// The format of a file that is no stream, unless the command checks the file itself.
+    format: Option<Format>,
 }
 
 impl Output {
@@ -66,7 +69,9 @@ impl Output {
         inputs: &[PathBuf],
         force: Force,
     ) -> Result<Self, CliError> {
-        Self::checked_by(file, inputs, force, |old| format.may_replace(old))
+        let mut output = Self::checked_by(file, inputs, force, |old| format.may_replace(old))?;
+        output.format = output.target.is_some().then_some(format);
+        Ok(output)
     }
 
     /// Returns the output for an option that may be absent.
@@ -119,11 +124,19 @@ impl Output {
         }
         let name = file.to_owned();
         if stream::is_stream(file) {
-            return Ok(Self { name, target: None });
+            return Ok(Self {
+                name,
+                target: None,
+                format: None,
+            });
         }
         replace::try_out(file).map_err(|error| CliError::file(file, files::unwritten(&error)))?;
         let target = Some(replace::target(file));
-        Ok(Self { name, target })
+        Ok(Self {
+            name,
+            target,
+            format: None,
+        })
     }
 
     /// Fails if another output of the same command would replace this one.
@@ -139,7 +152,12 @@ impl Output {
 
     /// Writes the file. If that fails, an existing file keeps its contents.
     pub(super) fn write(&self, contents: impl AsRef<[u8]>) -> Result<(), CliError> {
-        let contents = &mut Cursor::new(contents.as_ref());
+        let mut contents = Cow::Borrowed(contents.as_ref());
+        let text = String::from_utf8_lossy(&contents);
+        if let Some(line) = self.format.and_then(|format| format.last_line(&text)) {
+            contents = format!("{}\n{line}\n", text.trim_end()).into_bytes().into();
+        }
+        let contents = &mut Cursor::new(&*contents);
         let written = match &self.target {
             Some(target) => replace::write(target, contents, None),
             None => stream::append(&self.name, contents),

@@ -190,6 +190,27 @@ fn shrink_replaces_its_earlier_output_only_until_that_is_edited() {
 }
 
 #[test]
+fn a_picture_or_a_module_is_replaced_only_until_it_is_retouched() {
+    for (line, old, new) in [
+        ("story a.txt --out out", "</text>", " (mine)</text>"),
+        (
+            "export tla a.txt --out out",
+            "\n====",
+            "\nMine == TRUE\n====",
+        ),
+    ] {
+        let folder = folder();
+        let file = folder.path().join("out");
+        run(folder.path(), line);
+        let first = fs::read_to_string(&file).unwrap();
+        fs::write(&file, first.replacen(old, new, 1)).unwrap();
+        assert_refused(folder.path(), line, "or add --force");
+        fs::write(&file, first.replace('\n', "\r\n")).unwrap();
+        assert_eq!(run(folder.path(), line).status.code(), Some(0), "{line}");
+    }
+}
+
+#[test]
 fn text_in_a_csv_file_gets_a_hint() {
     let folder = folder();
     let hint = |line| stderr(&run(folder.path(), line)).contains("add --csv");
