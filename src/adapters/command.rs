@@ -17,6 +17,7 @@ use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 
 use super::copy::{ForeignFiles, NotesCopy};
+use super::manifest::MANIFEST;
 use super::out::site::Site;
 use super::out::{ImageSettings, ImageStyle, PageImages};
 use super::pages::page::NotesPage;
@@ -131,8 +132,9 @@ fn check_notes(
     if let Some(line) = left_out::summary(&sources) {
         print_remark(host, &line, options, out)?;
     }
-    // A check that found nothing must not look like a pass.
-    if report.has_checked_nothing() {
+    // A check that found nothing must not look like a pass. But a copy must lose even its last page with a block.
+    let has_copy = |folder: &PathBuf| host.exists(&folder.join(MANIFEST));
+    if report.has_checked_nothing() && !options.out.as_ref().is_some_and(has_copy) {
         return Err(nothing_found(&options.paths));
     }
     let mut summary = report.summary();

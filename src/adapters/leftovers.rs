@@ -18,7 +18,7 @@ use super::{AdapterError, Host, PathKind};
 pub(super) enum Fate {
     Deleted,
     KeptAsEdited,
-    /// The manifest of an older version has no sources.
+    /// The manifest of an older version has no sources, or the source is out of reach.
     KeptWithoutSource,
     /// This run leaves the file out, but an earlier run named it.
     KeptAsNamed,
@@ -94,7 +94,13 @@ impl Leftovers<'_> {
         let Some(origin) = manifest.origin(self.folder, file) else {
             return Ok(Some(Fate::KeptWithoutSource));
         };
-        if !self.is_withdrawn(file, origin, privacy)? {
+        // If even the folder around the notes is missing, they may have moved, or lie on a drive that is not mounted.
+        let is_out_of_reach = !origin.root.parent().is_none_or(|it| self.host.exists(it));
+        if self.is_withdrawn(file, origin, privacy)? {
+            if is_out_of_reach {
+                return Ok(Some(Fate::KeptWithoutSource));
+            }
+        } else {
             let mut left_out = self.sources.left_out.iter();
             let is_private = left_out.any(|entry| file.starts_with(&entry.path));
             return Ok(is_private.then_some(Fate::KeptAsNamed));

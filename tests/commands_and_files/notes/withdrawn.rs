@@ -102,3 +102,24 @@ fn no_file_outside_the_copy_is_deleted() {
     notes.run("course --out out", 0);
     assert_eq!(files_in(&path("archive")), before);
 }
+
+#[test]
+fn the_last_page_with_a_block_can_be_withdrawn() {
+    let notes = published(&[]);
+    notes.write("course/plain.md", "No figure.");
+    notes.remove("course/a.md");
+    notes.run("course --out out", 0);
+    assert_eq!(notes.published(), ["plain.md"]);
+}
+
+#[test]
+fn notes_that_are_out_of_reach_are_not_withdrawn() {
+    let notes = published(&[]);
+    notes.write("drive/other/b.md", table(TABLE));
+    notes.run("drive/other --out out", 0);
+    let path = |name| notes.0.path().join(name);
+    fs::rename(path("drive"), path("unmounted")).unwrap();
+    let output = notes.run("course --out out", 0);
+    assert_eq!(notes.published(), ["a.md", "b.md"]);
+    assert!(stdout(&output).contains("unknown: b.md"), "{output:?}");
+}
