@@ -9,6 +9,9 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use super::{AdapterError, Host, PathKind};
 
+/// Files of Git's configuration may include each other in a circle.
+const CONFIGURATION_FILES_MAX: usize = 64;
+
 /// The rules of the folders that were asked about.
 pub(super) struct GitRules<'a> {
     host: &'a dyn Host,
@@ -70,26 +73,39 @@ impl<'a> GitRules<'a> {
         let git = self.git_folder(top)?;
 
         let mut configuration = String::new();
+        let path_in = |folder: &Path, value: &str| match value.strip_prefix("~/") {
+            Some(name) => in_home(name),
+            None => Some(folder.join(value)),
+        };
         let files = [
+            Some("/etc/gitconfig".into()),
             in_settings("git/config"),
             variable("GIT_CONFIG_GLOBAL").or_else(|| in_home(".gitconfig")),
             Some(git.join("config")),
         ];
-        for file in files.iter().flatten() {
-            configuration.extend([&self.text(file)?, "\n"]);
+        let mut files: Vec<PathBuf> = files.into_iter().flatten().collect();
+        // An included file counts whatever its condition is, because leaving out too much publishes nothing.
+        for number in 0..CONFIGURATION_FILES_MAX {
+            let Some(file) = files.get(number).cloned() else {
+                break;
+            };
+            let text = self.text(&file)?;
+            let folder = file.parent().unwrap_or(top);
+            files.extend(values(&text, "path").filter_map(|value| path_in(folder, value)));
+            configuration.extend([&text, "\n"]);
         }
-        let users_file = match setting(&configuration, "excludesFile") {
-            Some(file) => file
-                .strip_prefix("~/")
-                .map_or_else(|| Some(top.join(file)), in_home),
-            None => in_settings("git/ignore"),
-        };
+        let mut users_files: Vec<PathBuf> = values(&configuration, "excludesFile")
+            .filter_map(|value| path_in(top, value))
+            .collect();
+        if users_files.is_empty() {
+            users_files.extend(in_settings("git/ignore"));
+        }
 
         let mut rules = FolderRules {
             files: Vec::new(),
-            ignores_case: setting(&configuration, "ignoreCase") == Some("true"),
+            ignores_case: values(&configuration, "ignoreCase").last() == Some("true"),
         };
-        for file in users_file.into_iter().chain([git.join("info/exclude")]) {
+        for file in users_files.into_iter().chain([git.join("info/exclude")]) {
             self.add(&mut rules, top, &file)?;
         }
         Ok(rules)
@@ -129,11 +145,12 @@ impl<'a> GitRules<'a> {
     }
 }
 
-/// Returns the last value of a setting in Git's configuration. Only the section `core` has the names that we need.
-fn setting<'a>(configuration: &'a str, name: &str) -> Option<&'a str> {
-    let mut settings = configuration
+/// Returns the values of a setting in Git's configuration, in any section.
+fn values<'a>(configuration: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
+    let settings = configuration
         .lines()
         .filter_map(|line| line.split_once('='));
-    let (_, value) = settings.rfind(|(key, _)| key.trim().eq_ignore_ascii_case(name))?;
-    Some(value.split(['#', ';']).next()?.trim().trim_matches('"'))
+    settings
+        .filter(move |(key, _)| key.trim().eq_ignore_ascii_case(name))
+        .filter_map(|(_, value)| Some(value.split(['#', ';']).next()?.trim().trim_matches('"')))
 }

@@ -44,7 +44,8 @@ fn hidden_and_ignored_files_are_left_out_and_listed_in_one_line() {
 fn all_rules_of_the_repository_count_and_none_from_above_it() {
     let notes = course(&[
         (".gitignore", "*.txt"),
-        ("home/.gitconfig", "[core]\n\texcludesFile = ~/mine\n"),
+        ("home/.gitconfig", "[include]\n\tpath = more\n"),
+        ("home/more", "[core]\n\texcludesFile = ~/mine\n"),
         ("home/mine", "*.key"),
         ("course/.git/config", "[core]\n\tignorecase = true\n"),
         ("course/.git/info/exclude", "exam.*"),
