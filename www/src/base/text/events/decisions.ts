@@ -84,10 +84,10 @@ const DECISIONS: Cases<Decision, string> = {
   keep: ({ follower, decision }) => keepText(replicaName(follower), decision),
   transfer: ({ decision }) => transferText(decision),
   broken: ({ flaw, rightly }) => {
-    const { effect, source } = ruleDescription(flaw);
+    const { title, effect, source } = ruleDescription(flaw);
     // The run of a table of logs may do this without breaking a rule.
     if (flaw === NO_OPENING_NO_OP) {
-      return effect;
+      return joined("sentences", [title, effect]);
     }
     const broken = say(words.rule_broken_in_full, { flaw, source });
     const right = match(rightly, CORRECT_DECISIONS);
