@@ -241,7 +241,8 @@ test("a captioned tag of commit 651f42d3 plays its steps, and prints its picture
 });
 
 inModel("an exercise keeps the link under which a student's solutions are stored", ({ lab: _ }) => {
-  const [file, stored] = ["json", "link"].map((it) => saved(`../0.9.4/catching-up/exercise.${it}`));
+  const file = saved("../0.9.4/catching-up/exercise.json");
+  const stored = saved("../0.9.4/catching-up/exercise.link");
   expect([exerciseLink(file), exerciseLink(stored)]).toEqual([stored, stored]);
 });
 
