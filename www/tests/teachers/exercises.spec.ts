@@ -180,7 +180,7 @@ test("editing keeps what the form does not show, and the link has no solution", 
     { title: "Start", say: "No replica leads." },
     { title: "Crash", on: "leader_elected", say: "Crash one.", may: ["crash", "clocks"], task },
   ];
-  const recording = { scenario: { replicas: 5 }, seed: 1, behaviour: 4 };
+  const recording = { scenario: { replicas: 5 }, seed: 1, behaviour: 5 };
   const lesson = { title: "By hand", learned: "All of it.", recording, steps };
   const cluster = await openPage(page, "#learn");
   await cluster.evaluate(
