@@ -209,10 +209,13 @@ impl Grading {
         copied.retain(|column| !computed.contains(column));
         let mut matched = MatchedRows::new(old, &columns, &students);
         matched.match_unchanged(&copied);
-        let is_notes = |column: &usize| {
-            headings.is_some_and(|row| row.cell(*column).eq_ignore_ascii_case("notes"))
-        };
-        let notes = computed.clone().find(is_notes);
+        let notes = headings
+            .into_iter()
+            .flat_map(filled_cells)
+            .find_map(|(column, heading)| {
+                (computed.contains(&column) && heading.eq_ignore_ascii_case("notes"))
+                    .then_some(column)
+            });
         let lost_notes = notes.map_or_else(Vec::new, |column| matched.missing_from(column, &new));
 
         // An export without points, and the results of another homework or class, have the same columns too.
