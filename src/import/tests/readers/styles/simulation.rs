@@ -50,7 +50,7 @@ impl Simulation {
         );
         let loss = if is_unreliable { "1/10" } else { "0/1" };
         let scenario = format!(
-            r#"{{"replicas": {servers}, "network": {{"loss": "{loss}"}}, "workload": {{"clients": 1, "operations_per_second": 3}}}}"#
+            r#"{{"replicas": {servers}, "candidates_catch_up": true, "network": {{"loss": "{loss}"}}, "workload": {{"clients": 1, "operations_per_second": 3}}}}"#
         );
         let mut timeline =
             Timeline::new(Scenario::from_json(&scenario).expect("it is valid"), seed);
