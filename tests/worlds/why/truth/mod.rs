@@ -165,7 +165,9 @@ const COUNTED: [(&[&str], &[&str]); 2] = [
 ];
 
 /// The claims that do not occur with the default seeds.
-const RARE: [&str; 7] = [
+const RARE: [&str; 8] = [
+    // Only a flaw leads to this one.
+    "its old term #, because a changed rule",
     "@'s vote requests reach @",
     "@ have voted for @, which keeps asking",
     "@ has no entry from term # yet",
