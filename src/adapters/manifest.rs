@@ -3,16 +3,19 @@
 //! edited it.
 
 use std::collections::BTreeMap;
+use std::ffi::{OsStr, OsString};
 use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use xxhash_rust::xxh64::Xxh64;
+use xxhash_rust::xxh64::{Xxh64, xxh64};
 
 use super::{AdapterError, Host};
 
 /// The name of the list, in the folder of the copy.
 pub(super) const MANIFEST: &str = ".raftarium-notes";
+
+const ALIAS_MARK: char = '#';
 
 /// The files that runs have written into one folder.
 pub(super) struct CopyManifest {
@@ -23,7 +26,8 @@ pub(super) struct CopyManifest {
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum Entry {
-    /// The paths of the [`Origin`] are relative to the copy, so that they hold in every checkout.
+    /// The paths of the [`Origin`] are relative to the copy, so that they hold in every checkout. The manifest is
+    /// published with the copy, so each folder on the way to the root has an [`alias`] in place of its name.
     WithOrigin {
         checksum: String,
         source: String,
@@ -75,13 +79,13 @@ impl CopyManifest {
     }
 
     /// Returns a file's origin, if it is recorded. `folder` is the canonical path of the copy.
-    pub(super) fn origin(&self, folder: &Path, relative: &Path) -> Option<Origin> {
+    pub(super) fn origin(&self, host: &dyn Host, folder: &Path, relative: &Path) -> Option<Origin> {
         let Entry::WithOrigin { source, root, .. } = self.entries.get(&key_of(relative))? else {
             return None;
         };
         Some(Origin {
-            source: resolved(folder, source)?,
-            root: resolved(folder, root)?,
+            source: with_real_names(host, &resolved(folder, source)?),
+            root: with_real_names(host, &resolved(folder, root)?),
         })
     }
 
@@ -98,7 +102,8 @@ impl CopyManifest {
         contents: &Checksums,
         origin: &Origin,
     ) {
-        let paths = route(folder, &origin.source).zip(route(folder, &origin.root));
+        let route_to = |path| route(folder, path, origin);
+        let paths = route_to(&origin.source).zip(route_to(&origin.root));
         let Some((source, root)) = paths else {
             return self.record(relative, contents);
         };
@@ -174,13 +179,40 @@ pub(super) fn resolved(folder: &Path, route: &str) -> Option<PathBuf> {
     Some(path)
 }
 
-/// Returns the route from a folder to a path, unless they are on two drives or a name is not Unicode.
-fn route(folder: &Path, path: &Path) -> Option<String> {
+/// Returns the route from a folder to one of an origin's paths, unless they are on two drives or a name is not Unicode.
+fn route(folder: &Path, path: &Path, origin: &Origin) -> Option<String> {
     let mut parents = folder.ancestors().filter(|parent| *parent != Path::new(""));
     let steps_up = parents.position(|parent| path.starts_with(parent))?;
-    let mut names = vec![".."; steps_up];
-    for name in path.strip_prefix(folder.ancestors().nth(steps_up)?).ok()? {
-        names.push(name.to_str()?);
+    let mut names = vec!["..".to_owned(); steps_up];
+    let mut place = folder.ancestors().nth(steps_up)?.to_owned();
+    for name in path.strip_prefix(&place).ok()? {
+        place.push(name);
+        let is_private = origin.root.starts_with(&place) && place != origin.source;
+        names.push(if is_private {
+            alias(name)
+        } else {
+            name.to_str()?.to_owned()
+        });
     }
     Some(names.join("/"))
+}
+
+/// Returns a checksum by which a name can be recognised, but not read.
+fn alias(name: &OsStr) -> String {
+    let checksum = xxh64(name.to_string_lossy().as_bytes(), 0);
+    format!("{ALIAS_MARK}{checksum:016x}")
+}
+
+/// Replaces each alias in a path. If no folder has that alias any more, the result does not exist either.
+fn with_real_names(host: &dyn Host, path: &Path) -> PathBuf {
+    let mut real = PathBuf::new();
+    for name in path {
+        let mut candidates = Vec::new();
+        if name.to_string_lossy().starts_with(ALIAS_MARK) {
+            candidates = host.names_in(&real).unwrap_or_default();
+        }
+        let found = candidates.iter().find(|other| *name == *alias(other));
+        real.push(found.map_or(name, OsString::as_os_str));
+    }
+    real
 }

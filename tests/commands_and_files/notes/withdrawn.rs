@@ -58,6 +58,21 @@ fn no_file_is_deleted_because_a_run_does_not_name_it() {
 }
 
 #[test]
+fn the_copy_does_not_name_the_folders_around_the_notes_and_still_finds_them() {
+    let notes = published(&[]);
+    notes.write("home/alice/drafts/b.md", table(TABLE));
+    notes.write("home/alice/drafts/week/c.md", table(TABLE));
+    notes.run("home/alice/drafts --out out", 0);
+    let manifest = notes.read(MANIFEST);
+    for name in ["home", "alice", "drafts", "course"] {
+        assert!(!manifest.contains(name), "{manifest}");
+    }
+    notes.remove("home/alice/drafts/b.md");
+    notes.run("course --out out", 0);
+    assert_eq!(notes.published(), ["a.md", "week/c.md"]);
+}
+
+#[test]
 fn renaming_the_folder_of_the_notes_withdraws_no_page() {
     let notes = published(&["b.md"]);
     let path = |name| notes.0.path().join(name);
