@@ -1,6 +1,6 @@
 /** Tests that a narration's steps follow the running world. */
 
-import { readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { StoryStep } from "../../pkg/raftarium.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { captionsAt, mayNarrateRecording } from "../../src/model/core/time/captions.js";
@@ -162,11 +162,15 @@ test("a recording keeps its own captions under a built-in title, but not the bui
 });
 
 // The file of a later version has only the scenarios whose captions were new or had changed.
-for (const version of ["0.9.2", "0.9.3", "0.9.4"]) {
+const SAVED = new URL("../../../tests/saved/files/", import.meta.url);
+for (const version of readdirSync(SAVED)) {
+  const file = new URL(`${version}/captions.json`, SAVED);
+  if (!existsSync(file)) {
+    continue;
+  }
   test(`each scenario keeps more than half of its captions of ${version}, so its recordings count as built-in`, ({
     lab,
   }) => {
-    const file = new URL(`../../../tests/saved/files/${version}/captions.json`, import.meta.url);
     const saved: Record<string, string[]> = JSON.parse(readFileSync(file, "utf8"));
     const takenForOwn = Object.entries(saved).filter(([name, captions]) => {
       lab.open(name);
