@@ -102,6 +102,13 @@ impl Sheet {
             .map(|question| GradingQuestion::new(question, &marker, &mut students))
             .collect();
         let mut input_warnings = number_warnings(&class, &students, marker.doubts_numbers);
+        let with_code = students.iter().filter(|student| student.code.is_some());
+        if !exercise.own_seed && with_code.count() > 1 {
+            input_warnings.push(
+                "This exercise cannot reveal most copies: all students have one cluster, so honest codes can be equal."
+                    .to_owned(),
+            );
+        }
         input_warnings.extend(class.warnings());
         input_warnings.extend(class.matched.unused.iter().map(|key| {
             format!(
@@ -489,10 +496,13 @@ fn number_warnings(class: &Class, students: &[GradedStudent], doubts_numbers: bo
         );
     }
     if unchecked > 0 {
-        let advice = match (has_column, class.tables.is_empty()) {
-            (true, _) => "",
-            (false, true) => " Add a table with the students' names and numbers.",
-            (false, false) => " Choose the column with the student numbers (--number).",
+        let advice = match class.main() {
+            _ if has_column => "",
+            None => " Add a table with the students' names and numbers.",
+            Some(main) if main.table.heading.is_none() => {
+                " Add a header row with “Student number” to the table, or choose that column (--number)."
+            }
+            Some(_) => " Choose the column with the student numbers (--number).",
         };
         warnings.push(format!(
             "The student number could not be checked for {}.{advice}",

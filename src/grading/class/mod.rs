@@ -74,6 +74,7 @@ impl Class {
             cause.is_none()
         });
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
+        class.keep_positions_from_forms(options);
         class.check_columns(options)?;
         let (matcher, mut submissions) = class.match_tables(exercise, &evidence, &paths);
         let others = lines.into_iter().chain(folders::read(&files, &matcher));
@@ -379,6 +380,33 @@ impl Class {
             is_form_without_codes: false,
             title: document.title(),
         });
+    }
+
+    /// Guesses a form's names and numbers if the chosen position is meant for a class list without headings, whose
+    /// columns can be named in no other way.
+    fn keep_positions_from_forms(&mut self, options: &GradingOptions) {
+        let unless_of_list = |option: &Option<String>| {
+            let name = option.as_ref()?;
+            let is_of_list = self.tables.iter().any(|source| {
+                source.is_class_list()
+                    && source.table.heading.is_none()
+                    && source.table.column(name).is_some()
+            });
+            (!is_of_list).then(|| name.clone())
+        };
+        let for_forms = GradingOptions {
+            name: unless_of_list(&options.name),
+            number: unless_of_list(&options.number),
+            ..options.clone()
+        };
+        if for_forms.name == options.name && for_forms.number == options.number {
+            return;
+        }
+        for Source { table, columns, .. } in &mut self.tables {
+            if table.heading.is_some() && table.has_codes() {
+                *columns = Columns::new(table, &for_forms);
+            }
+        }
     }
 
     /// Checks that the name, number and code columns exist, if the teacher has named them. Also fails if the

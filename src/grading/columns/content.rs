@@ -180,7 +180,12 @@ impl Columns {
             .without_codes(table)
             .filter_map(|column| Some((column, unique_values(table, column)?)))
             .collect();
-        if self.number.is_none() && self.guesses_number && table.heading.is_some() {
+        if self.number.is_none() && self.guesses_number {
+            // A row without headings is read as a free text, in which only the long numbers are found.
+            let needs_column = |(_, values): &&(usize, BTreeSet<&str>)| {
+                let is_short = |value: &&str| Number::Line((*value).to_owned()).likely().is_empty();
+                table.heading.is_some() || values.iter().any(is_short)
+            };
             // The number itself is better than a login that contains it.
             let rank = |(column, values): &(usize, BTreeSet<&str>)| {
                 let seeds = values
@@ -197,6 +202,7 @@ impl Columns {
             let expected = rows(table).count().min(submissions.seeds.len());
             self.number = unique
                 .iter()
+                .filter(needs_column)
                 .map(rank)
                 .max()
                 .filter(|(seeds, ..)| 2 * lists * seeds > expected)

@@ -321,6 +321,7 @@ fn kind(table: &Table) -> TableKind {
     } else if has("id")
         && has("section")
         && table.columns_among("student lastname").next() == Some(0)
+        && has_sign_of_canvas(table)
     {
         TableKind::CanvasGradebook
     } else if moodle::is_worksheet(table) {
@@ -328,6 +329,17 @@ fn kind(table: &Table) -> TableKind {
     } else {
         TableKind::Other
     }
+}
+
+/// True if a table has something that Canvas writes and a teacher's own list lacks: a column of its accounts, an
+/// assignment's id, or the row of maximums.
+fn has_sign_of_canvas(table: &Table) -> bool {
+    let mut accounts = table.columns_among("sisuserid sisloginid integrationid");
+    let has_id = |heading: &String| without_ids(heading) != heading;
+    let has_maximums = |row: &Row| !row.is_student && row.is_points_possible();
+    accounts.next().is_some()
+        || table.headings().iter().any(has_id)
+        || table.rows.iter().any(has_maximums)
 }
 
 /// Returns the columns in which some student's row has a code, except those whose heading shows that the

@@ -251,7 +251,20 @@ fn a_platforms_id_may_have_empty_decimals() {
         "name,id,section,section_id,48151: Code\nAnn Lee,900,DS,77,{}\n",
         solution(1)
     );
-    let gradebook = "Student,ID,Section\n\"Lee, Ann\",900.0,DS\n";
+    let gradebook = "Student,ID,Section\nPoints Possible,,\n\"Lee, Ann\",900.0,DS\n";
     let (points, open) = outcome(&[("gradebook.csv", gradebook), ("quiz.csv", &quiz)]);
     assert_eq!((&*points.join("; "), open), ("Lee, Ann 10", 0));
+}
+
+#[test]
+fn a_plain_list_with_ids_and_sections_is_not_a_gradebook_of_canvas() {
+    let list = "Student,ID,Section\nAnn Lee,1001,A\nTom Copy,1004,B\n";
+    let anns = solution(1001);
+    let form = format!("Name,Code\nAnn Lee,{anns}\nTom Copy,{anns}\n");
+    let sheet = grade(&[("class.csv", list), ("codes.csv", &form)]);
+    assert!(!sheet.review().contains("Canvas"), "{}", sheet.review());
+    assert_eq!(
+        sheet.gradebook(),
+        "Student,ID,Section,Points\nAnn Lee,1001,A,10\nTom Copy,1004,B,0\n"
+    );
 }

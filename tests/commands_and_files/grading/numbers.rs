@@ -4,7 +4,8 @@ use raftarium::grading::{GradingOptions, Sheet};
 use raftarium::lesson::{Lesson, join_codes};
 
 use super::{
-    CRASH, CUT_OFF, code, exercise, grade, grade_case, points, solution, ten_points, try_grade,
+    CRASH, CUT_OFF, code, exercise, grade, grade_case, points, same_for_all, solution, ten_points,
+    try_grade,
 };
 
 #[test]
@@ -262,4 +263,55 @@ fn a_stray_digit_beside_a_name_is_not_the_students_number() {
         points(&grade(&[("codes.txt", &list)])),
         ["Ann 10", "Bob (2nd try) 10"]
     );
+}
+
+/// Grades a form in which Tom has Ann's code, with a list that has no header. Ann's number is `first`.
+fn with_bare_list(first: u64, options: GradingOptions) -> Sheet {
+    let list = format!(
+        "Ann Lee,{first}\nBob Kim,{}\nTom Copy,{}\n",
+        first + 1,
+        first + 3
+    );
+    let anns = solution(first);
+    let form = format!("Name,Code\nAnn Lee,{anns}\nTom Copy,{anns}\n");
+    let files = [
+        ("class.csv", list.as_bytes()),
+        ("codes.csv", form.as_bytes()),
+    ];
+    try_grade(&exercise(), &files, options).expect("they can be graded")
+}
+
+#[test]
+fn a_list_without_a_header_reveals_a_copy() {
+    for first in [1001, 9999, 7_100_000] {
+        let sheet = with_bare_list(first, ten_points());
+        let expected = ["Ann Lee 10", "Bob Kim -", "Tom Copy 0!"];
+        assert_eq!(points(&sheet), expected, "{first}");
+    }
+}
+
+#[test]
+fn short_numbers_need_a_header_or_the_position_of_their_column() {
+    let review = with_bare_list(11, ten_points()).review();
+    assert!(review.contains("Add a header"), "{review}");
+    let options = GradingOptions {
+        number: Some("#2".into()),
+        ..ten_points()
+    };
+    assert_eq!(
+        points(&with_bare_list(11, options)),
+        ["Ann Lee 10", "Bob Kim -", "Tom Copy 0!"]
+    );
+}
+
+#[test]
+fn the_results_say_once_that_a_shared_cluster_hides_copies() {
+    let shared = solution(1);
+    let list = format!("Ann {shared}\nBob {shared}\nCem {shared}\n");
+    for (exercise, count) in [(same_for_all(), 1), (exercise(), 0)] {
+        let sheet = Sheet::new(&exercise, &list).expect("there are codes");
+        for output in [sheet.text(), sheet.review(), sheet.remarks()] {
+            assert_eq!(output.matches("cannot reveal").count(), count, "{output}");
+        }
+    }
 }
