@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use clap::Args;
+use clap::{ArgGroup, Args};
 use raftarium::entrance::InputKind;
 use raftarium::grading::{self, Grading, GradingOptions, ResultsFormat};
 use raftarium::lesson::Lesson;
@@ -15,6 +15,7 @@ use super::output::{Existing, Force, Output, Refusal};
 use super::{CliError, Exit, files};
 
 #[derive(Args)]
+#[command(group(ArgGroup::new("total").args(["points", "answers"]).multiple(true)))]
 pub(super) struct Options {
     /// A table from a learning platform, a list with a name and a code on each line, or a folder or zip archive with
     /// the students' files. `-` is the standard input.
@@ -36,12 +37,12 @@ pub(super) struct Options {
     #[arg(long, value_name = "N")]
     points: Option<String>,
     /// Print the table with the points in the column that this text names. A missing column is added.
-    #[arg(long, value_name = "COLUMN", requires = "points")]
+    #[arg(long, value_name = "COLUMN", requires = "total")]
     into: Option<String>,
     /// Print a Canvas quiz report as a file for Canvas's gradebook. `--into` names the assignment.
     #[arg(long, requires = "into")]
     canvas: bool,
-    /// Your answers to open questions, and your own points. The page “For teachers” saves this file.
+    /// Your answers to open questions, your own points, and options. The page “For teachers” saves this file.
     #[arg(long, value_name = "FILE")]
     answers: Option<PathBuf>,
     /// Print a table as comma-separated values.

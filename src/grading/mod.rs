@@ -48,6 +48,7 @@ use std::collections::BTreeMap;
 use self::class::Class;
 use self::earlier::Earlier;
 use self::files::Documents;
+use self::matching::Answers;
 use crate::lesson::{Lesson, Replayed, Replayer};
 use crate::sim::scenario::ScenarioError;
 
@@ -104,9 +105,24 @@ impl Grading {
     ///
     /// # Errors
     /// If there is no code, or an option does not fit the files.
-    pub fn prepare(&mut self, options: GradingOptions) -> Result<usize, ScenarioError> {
-        self.class = Class::read(&self.documents, self.replayer.exercise(), &options)?;
-        gradebook::Target::new(&self.class, self.replayer.exercise(), &options)?;
+    pub fn prepare(&mut self, mut options: GradingOptions) -> Result<usize, ScenarioError> {
+        let exercise = self.replayer.exercise();
+        let answers = match &options.answers {
+            Some(text) => Answers::read(text, &exercise.title)?,
+            None => Answers::default(),
+        };
+        let saved = answers.complete(&mut options)?;
+        let blame_file = |error: ScenarioError| {
+            if saved.contains(&&*error.path) {
+                let reason = format!("the saved option “{}”: {}", error.path, error.fault);
+                ScenarioError::new("answers", reason)
+            } else {
+                error
+            }
+        };
+        self.class =
+            Class::read(&self.documents, exercise, &options, &answers).map_err(blame_file)?;
+        gradebook::Target::new(&self.class, exercise, &options).map_err(blame_file)?;
         self.options = options;
         self.earlier = Earlier::default();
         let new = self

@@ -21,6 +21,21 @@ pub struct GradingOptions {
     pub into: Option<String>,
     /// True if a Canvas quiz report is to become a file for Canvas's gradebook.
     pub canvas: bool,
-    /// The text of a file with the teacher's answers: the owners of submissions, and points.
+    /// The text of a file with the teacher's answers: the owners of submissions, points, and options. Its options
+    /// apply where those above are not set.
     pub answers: Option<String>,
+}
+
+impl GradingOptions {
+    /// Returns the option with this name, if a file of answers can hold it as a text.
+    pub(super) fn text_mut(&mut self, name: &str) -> Option<&mut Option<String>> {
+        match name {
+            "name" => Some(&mut self.name),
+            "number" => Some(&mut self.number),
+            "code" => Some(&mut self.code),
+            "points" => Some(&mut self.points),
+            "into" => Some(&mut self.into),
+            _ => None,
+        }
+    }
 }

@@ -24,3 +24,18 @@ fn saved_answers_give_the_same_points_and_settle_the_folder() {
     );
     assert!(!program::stderr(&output).contains("class/late"));
 }
+
+#[test]
+fn saved_options_apply_unless_the_command_gives_others() {
+    let command = "grade class.zip form.csv list.csv --exercise exercise.json --answers ../0.10.0/answers.json";
+    let table = fs::read_to_string(Path::new(FOLDER).join("points.csv")).expect("it is there");
+    for (more, expected) in [
+        ("", table.replace("Points", "Homework 1")),
+        ("--into Points", table.clone()),
+        ("--into Points --points 4", table.replace(",10\n", ",4\n")),
+    ] {
+        let arguments: Vec<&str> = command.split(' ').chain(more.split_whitespace()).collect();
+        let output = program::raftarium_in(FOLDER, &arguments);
+        assert_eq!(program::stdout(&output), expected, "{more}");
+    }
+}

@@ -30,7 +30,7 @@ Usage: ${USAGE}
   --points N       The points for the whole exercise.
   --into COLUMN    Print the table with the points in this column. A missing column is added.
   --canvas         Print a Canvas quiz report as a file for Canvas's gradebook. --into names the assignment.
-  --answers FILE   Your answers to open questions, and your own points. The page "For teachers" saves this file.
+  --answers FILE   Your answers to open questions, your own points, and options. The page "For teachers" saves this file.
   --csv            Print a table as comma-separated values.
   --json           Print the results as JSON.
   --out FILE       Write the output to this file, in UTF-8.
@@ -151,7 +151,9 @@ function grade(
   const { exercise, csv, json, out, force, ...choices } = values;
   if (files.length === 0 || exercise === undefined) fail(`usage: ${USAGE}`);
   if (csv && json) fail("--csv and --json can't be used together");
-  if (choices.into !== undefined && choices.points === undefined) fail("--into needs --points");
+  if (choices.into !== undefined && (choices.points ?? choices.answers) === undefined) {
+    fail("--into needs --points or --answers");
+  }
   if (choices.canvas && choices.into === undefined) fail("--canvas needs --into");
   initSync({ module: readFileSync(new URL("grader_bg.wasm", import.meta.url)) });
   const isLink = isAddress(exercise) && !existsSync(exercise);
@@ -175,7 +177,7 @@ function grade(
   if (json) {
     // The native program writes `null` for a missing value.
     write(`${JSON.stringify(report, (_, value) => value ?? null)}\n`);
-  } else if (choices.into !== undefined || (csv && choices.points !== undefined)) {
+  } else if (grading.writesGradebook(csv === true)) {
     write(results.gradebook());
     stderr.write(results.review());
   } else {

@@ -36,12 +36,8 @@ impl Class {
         files: &Documents,
         exercise: &Lesson,
         options: &GradingOptions,
+        answers: &Answers,
     ) -> Result<Self, ScenarioError> {
-        let answers = options
-            .answers
-            .as_ref()
-            .map(|text| Answers::read(text, &exercise.title));
-        let answers = answers.transpose()?.unwrap_or_default();
         let mut class = Self {
             file_warnings: files.warnings(),
             ..Self::default()
@@ -79,7 +75,7 @@ impl Class {
         let (matcher, mut submissions) = class.match_tables(exercise, &evidence, &paths);
         let others = lines.into_iter().chain(folders::read(&files, &matcher));
         submissions.extend(others.map(|entry| completed(entry, exercise)));
-        class.matched = matcher.finish(submissions, &answers);
+        class.matched = matcher.finish(submissions, answers);
         if class.codes().next().is_none() {
             let place = match (&options.code, documents) {
                 (

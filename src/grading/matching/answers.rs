@@ -1,12 +1,13 @@
-//! The teacher's answers: the owners of submissions, and points.
+//! The teacher's answers: the owners of submissions, points, and options.
 
 use std::collections::BTreeSet;
 
 use raftarium_input::by_hand;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::roster::{Doubt, Match};
 use super::{Matched, Matcher, Student};
+use crate::grading::GradingOptions;
 use crate::grading::entry::Entry;
 use crate::grading::points::Points;
 use crate::sim::scenario::ScenarioError;
@@ -19,6 +20,8 @@ pub(in crate::grading) struct Answers {
     pub(super) owners: Vec<(String, Vec<String>)>,
     /// A student, and their points.
     pub(super) points: Vec<(String, Points)>,
+    /// The options that the teacher had chosen, by their names.
+    options: Map<String, Value>,
 }
 
 /// The maximum size of a file of answers, in bytes.
@@ -38,21 +41,24 @@ impl Answers {
         let file: Value = file.map_err(|error| invalid(error.to_string()))?;
         let is_known = |(field, value): (&String, &Value)| match &**field {
             "exercise" => value.is_string(),
-            "submissions" | "points" => value.is_object(),
+            "submissions" | "points" | "options" => value.is_object(),
             _ => false,
         };
         if !file
             .as_object()
             .is_some_and(|fields| fields.iter().all(is_known))
         {
-            return Err(invalid("the file may have only the objects “submissions” and “points”, and the text “exercise”".into()));
+            return Err(invalid("the file may have only the objects “submissions”, “points” and “options”, and the text “exercise”".into()));
         }
         if let Some(other) = file["exercise"].as_str().filter(|other| *other != title) {
             return Err(invalid(format!(
                 "these answers are for the exercise “{other}”"
             )));
         }
-        let mut answers = Self::default();
+        let mut answers = Self {
+            options: file["options"].as_object().cloned().unwrap_or_default(),
+            ..Self::default()
+        };
         for (key, value) in file["submissions"].as_object().into_iter().flatten() {
             let list = value
                 .as_array()
@@ -72,6 +78,36 @@ impl Answers {
             answers.points.push((key.clone(), points));
         }
         Ok(answers)
+    }
+
+    /// Gives each option that is not set its saved value. Returns the names of those options.
+    pub(in crate::grading) fn complete(
+        &self,
+        options: &mut GradingOptions,
+    ) -> Result<Vec<&str>, ScenarioError> {
+        let mut taken = Vec::new();
+        for (name, value) in &self.options {
+            if name == "canvas"
+                && let Some(canvas) = value.as_bool()
+            {
+                if !options.canvas {
+                    options.canvas = canvas;
+                    taken.push(name.as_str());
+                }
+            } else if let Some((option, text)) = options.text_mut(name).zip(plain(value)) {
+                if option.is_none() {
+                    *option = Some(text);
+                    taken.push(name.as_str());
+                }
+            } else {
+                let reason = format!(
+                    "the option “{name}” is not valid: “name”, “number”, “code”, “points” and “into” take a text, \
+                     and “canvas” takes true or false"
+                );
+                return Err(ScenarioError::new("answers", printed(&reason)));
+            }
+        }
+        Ok(taken)
     }
 }
 

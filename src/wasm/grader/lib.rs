@@ -8,7 +8,7 @@
 #![expect(clippy::missing_errors_doc, reason = "every error is a `GradingError`")]
 
 use js_sys::{Error, JSON, Reflect};
-use raftarium::grading::{self, Grading, GradingReport, ReasonToKeep, Sheet};
+use raftarium::grading::{self, Grading, GradingReport, ReasonToKeep, ResultsFormat, Sheet};
 use raftarium::lesson::{self, Lesson};
 use raftarium::link;
 use raftarium::sim::scenario::{ScenarioError, from_json_of_size};
@@ -74,6 +74,12 @@ impl ClassGrading {
         let options = from_json_of_size(&json, OPTIONS_BYTES_MAX)
             .map_err(|error| argument_error(error.within("options")))?;
         self.0.prepare(options).map_err(argument_error)
+    }
+
+    /// True if the options, with those in the answers, ask for the table with the points. Call this after `prepare`.
+    #[wasm_bindgen(js_name = writesGradebook)]
+    pub fn writes_gradebook(&self, is_csv: bool) -> bool {
+        self.0.format(is_csv, false) == ResultsFormat::Gradebook
     }
 
     /// Returns the reason why the results must not replace a file, if there is one. Call this after `prepare`.

@@ -406,6 +406,8 @@ fn the_command_lists_open_questions_and_takes_answers() {
     for (answers, error) in [
         (r#"{"exercise": "Other"}"#, "are for the exercise “Other”"),
         (r#"{"points": {"Ann Lee": -1}}"#, "must be a number"),
+        (r#"{"options": {"pints": 10}}"#, "“pints” is not valid"),
+        (r#"{"options": {"number": "No"}}"#, "saved option “number”"),
     ] {
         let refused = run(answers);
         assert!(refused.status.code() == Some(2) && stderr(&refused).contains(error));
