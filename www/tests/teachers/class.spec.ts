@@ -74,7 +74,7 @@ test("two students hand in their exams, and their teacher sees them by theme", a
   await expect(part.getByRole("table")).toContainText("2 people took both exams");
   // One of six answers: three questions, two people.
   await expect(part.getByRole("row", { name: /^Possible logs/ })).toHaveText(/0%\s*17%/);
-  await expect(part.getByRole("listitem")).toHaveText(["notes.json"]);
+  await expect(part.locator(".left-out li")).toHaveText(["notes.json"]);
 
   const themes = await saved(page, part, "Save by theme, as CSV");
   expect(themes[1]).toEqual(["Possible logs", "3", "2", "0", "2", "17"]);
@@ -129,7 +129,7 @@ test("a list with links is read as learning platforms write it", async ({ page }
     for (const [at, cells] of people.entries()) {
       await expect(rows.nth(at).getByRole("cell")).toHaveText(cells);
     }
-    await expect(part.getByRole("listitem")).toHaveText(["Name, Answer", "Cem"]);
+    await expect(part.locator(".left-out li")).toHaveText(["Name, Answer", "Cem"]);
     await expect(part).toContainText("1 more took only one exam");
     await part.getByText("By person", { exact: true }).click();
   };
@@ -144,4 +144,20 @@ test("a list with links is read as learning platforms write it", async ({ page }
     .locator("input[name=files]")
     .setInputFiles({ name: "list.csv", mimeType: "text/csv", buffer: utf16 });
   await check();
+});
+
+test("further files are added, and one of the same name replaces the earlier", async ({ page }) => {
+  const part = await openClass(page);
+  const add = (name: string) =>
+    part
+      .locator("input[name=files]")
+      .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from("progress__1_1") });
+  await add("ann.txt");
+  await add("bob.txt");
+  await expect(part.getByRole("table")).toContainText("2 people took both exams");
+  await add("ann.txt");
+  await expect(part.getByRole("alert")).toContainText("ann.txt");
+  await expect(part.getByRole("table")).toContainText("2 people took both exams");
+  await part.getByRole("button", { name: "Remove bob.txt" }).click();
+  await expect(part.getByRole("table")).toContainText("1 person took both exams");
 });

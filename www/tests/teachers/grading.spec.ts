@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 
 import type { Page } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
+import { withFiles } from "../../src/features/grading/additions.js";
 import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 
@@ -14,13 +15,19 @@ const sample = (name: string) =>
   );
 const EXERCISE = sample("own-number.json");
 
-/** Drops files on the page. */
-async function drop(page: Page, files: Record<string, string | Uint8Array>): Promise<void> {
+type Files = Record<string, string | Uint8Array>;
+
+/** Drops files on the grader. */
+async function drop(page: Page, files: Files): Promise<void> {
+  await expect(page.getByRole("heading", { name: "The exercise" })).toBeVisible();
+  await dropAnywhere(page, files);
+}
+
+async function dropAnywhere(page: Page, files: Files): Promise<void> {
   const bytes = Object.entries(files).map(([name, content]) => ({
     name,
     bytes: [...(typeof content === "string" ? strToU8(content) : content)],
   }));
-  await expect(page.getByRole("heading", { name: "The exercise" })).toBeVisible();
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();
     for (const { name, bytes } of files) {
@@ -139,9 +146,85 @@ test("the teacher answers a question and enters points, which survive new files"
   await page.reload();
   await drop(page, { ...files, "answers.json": answers });
   await expect(page.getByRole("checkbox", { name: "Zoë Lee, 7100000" })).toBeChecked();
-  await drop(page, { "answers.json": '{"exercise": "Other", "points": {"Cem Ay": 9}}' });
-  await expect(page.getByRole("alert")).toContainText("are for the exercise “Other”");
-  await expect(page.getByLabel("Points of Cem Ay")).toHaveValue("2.5");
+  expect(JSON.parse(answers).options).toEqual({ number: "No", points: "10" });
+  for (const [file, reason] of [
+    [{ exercise: "Other", points: { "Cem Ay": 9 }, options: { points: 3 } }, "exercise “Other”"],
+    [{ points: { "Cem Ay": 9 }, options: { pints: 3 } }, "pints"],
+  ] as const) {
+    await drop(page, { "answers.json": JSON.stringify(file) });
+    await expect(page.getByRole("alert")).toContainText(reason);
+    await expect(page.getByLabel("Points of Cem Ay")).toHaveValue("2.5");
+    await expect(page.getByLabel("Points of Zoë Lee")).toHaveValue("10");
+  }
+});
+
+test("saved answers bring their options, and are saved as they were", async ({ page }) => {
+  await page.goto("./#teachers");
+  const saved = (name: string) =>
+    readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url));
+  const names = ["exercise.json", "class.zip", "form.csv", "list.csv"];
+  const answers = saved("0.10.0/answers.json");
+  await drop(page, {
+    ...Object.fromEntries(names.map((name) => [name, saved(`answers/${name}`)])),
+    "answers.json": answers,
+  });
+  expect(await savedTable(page)).toBe(
+    String(saved("answers/points.csv")).replace("Points", "Homework 1"),
+  );
+  expect(await savedTable(page, "Save your answers")).toBe(String(answers));
+});
+
+test("typed points stay with their exercise while another is graded", async ({ page }) => {
+  await page.goto("./#teachers");
+  await drop(page, { "exercise.json": EXERCISE, "quiz.csv": sample("canvas-quiz.csv") });
+  const total = page.getByRole("textbox", { name: "Points", exact: true });
+  const zoes = page.getByLabel(/^Points of Zoë/);
+  await total.fill("10");
+  await zoes.fill("3");
+  await zoes.press("Enter");
+  await drop(page, { "exercise.json": sample("two-actions.json") });
+  await expect(page.getByRole("alert")).toContainText(JSON.parse(EXERCISE).title);
+  await expect(total).toHaveValue("1");
+  await expect(zoes).not.toHaveValue("3");
+  await drop(page, { "exercise.json": EXERCISE });
+  await expect(total).toHaveValue("10");
+  await expect(zoes).toHaveValue("3");
+});
+
+test("a corrected list replaces the one that came with many files", async ({ page }) => {
+  await page.goto("./#teachers");
+  const [code = ""] = sample("canvas-quiz.csv").match(/run\.1\.[\w.-]+/) ?? [];
+  const others = ["a", "b", "c", "d", "e", "f"].map((name) => [`${name}.txt`, "Sorry."]);
+  const list = (number: number) => `Name,ID number\nZoë Lee,${number}\nCem Ay,7100074\n`;
+  await drop(page, {
+    ...Object.fromEntries(others),
+    "exercise.json": EXERCISE,
+    "Zoë Lee.txt": code,
+    "class.csv": list(7_100_009),
+  });
+  await expect(page.getByRole("heading", { name: "0 of 2 students solved it" })).toBeVisible();
+  await drop(page, { "class.csv": list(7_100_000) });
+  await expect(page.getByRole("heading", { name: "1 of 2 students solved it" })).toBeVisible();
+  await expect(page.getByRole("alert")).toContainText("class.csv");
+  await page.getByText("8 files").click();
+  await page.getByRole("button", { name: "Remove a.txt" }).click();
+  await expect(page.getByText("7 files")).toBeVisible();
+});
+
+test("a corrected table replaces the one in a folder, but a student's file does not", () => {
+  const named = (...names: string[]) => names.map((name) => ({ name, file: new File([], name) }));
+  const { additions } = withFiles([], named("hw/class.csv", "hw/code.txt"));
+  const later = withFiles(additions, named("class.csv", "code.txt"));
+  const names = later.additions.flatMap(({ files }) => files.map(({ name }) => name));
+  expect(names.sort()).toEqual(["class.csv", "code.txt", "hw/code.txt"]);
+  expect(later.notice).toContain("hw/class.csv");
+});
+
+test("the files for grading may be dropped on the home page", async ({ page }) => {
+  await page.goto("./");
+  await ready(page.locator("raft-cluster"));
+  await dropAnywhere(page, { "exercise.json": EXERCISE, "a.csv": sample("moodle-worksheet.csv") });
+  await expect(page.getByRole("heading", { name: "3 of 3 students solved it" })).toBeVisible();
 });
 
 test("the browser decodes a list in GBK, and a folder is one question", async ({ page }) => {

@@ -21,6 +21,8 @@ type FileKind = InputKind | "figure" | "embedding" | "superseded";
 
 /** No story, table, link or saved work is longer, even in UTF-16. */
 const RECOGNISED_BYTES_MAX = 4 << 20;
+/** Matches the beginning of a student's code. */
+const CODE = /\brun\.\d+\.[\w-]{8}/;
 /** “For teachers” has no use for these kinds. */
 const NOT_FOR_GRADING: readonly FileKind[] = [
   "scenario",
@@ -140,11 +142,12 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   /**
    * Test files, or several files that are all the simulator's own, go to the course's table. A
    * single scenario, recording or exercise opens in the cluster, which reports any mistake in it.
-   * Anything else goes to “Your own Raft”.
+   * An exercise among other files, or a table with codes, goes to the grader. Anything else goes to “Your own Raft”.
    */
   async function takeRuns(files: readonly NamedFile[]): Promise<void> {
     const documents: File[] = [];
     let hasTests = false;
+    let isForGrading = false;
     // Examine only loose files and JSON files, since a folder may have thousands of logs.
     const likely = files.filter(({ name, file }) => name === file.name || /\.json$/i.test(name));
     // The simulator's files can only be recognised if the core loads. Logs can be opened without
@@ -152,13 +155,19 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
     const canAsk = files.length <= FILES_MAX && (await cluster?.loadFullModule());
     for (const { file } of canAsk ? likely : []) {
       const head = await headOf(file);
+      // A log may quote a code too, so only a table counts.
+      const hasCodes = /\.[ct]sv$/i.test(file.name) && CODE.test(head);
+      isForGrading ||= hasCodes || (files.length > 1 && isDocument(head) && isExercise(head));
       if (isDocument(head)) {
         documents.push(file);
         hasTests ||= isTestFile(head);
       }
     }
     const [first] = documents;
-    if (hasTests || (documents.length > 1 && documents.length === files.length)) {
+    if (isForGrading && !hasTests) {
+      show("teachers");
+      await (await loadTeachers())?.take(files);
+    } else if (hasTests || (documents.length > 1 && documents.length === files.length)) {
       // Ignore the other files in a folder. A file that was dropped directly gets a row, which
       // reports any error.
       const meant = files.filter(

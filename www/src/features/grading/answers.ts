@@ -1,5 +1,6 @@
 /** The teacher's answers, in the form of the file that `raftarium grade --answers` reads. */
 
+import type { GradingOptions } from "../../../pkg/grader.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { fileText } from "../../model/core/file-text.js";
 
@@ -11,14 +12,32 @@ export interface Answers {
   readonly points: Readonly<Record<string, number>>;
 }
 
+/** The teacher's input for one exercise. */
+export interface Work {
+  readonly answers: Answers;
+  readonly options: GradingOptions;
+}
+
+/** The contents of a file of answers. The grader checks them. */
+type AnswersFile = Partial<Answers> & { readonly options?: object };
+
 /** Applies a change to the current answers. `focus` is the key of a question that gets the focus afterwards. */
 export type Answer = (change: (answers: Answers) => Answers, focus?: string) => void;
 
-export const NO_ANSWERS: Answers = { submissions: {}, points: {} };
+export const NO_WORK: Work = { answers: { submissions: {}, points: {} }, options: {} };
 const ANSWERS_BYTES_MAX = 1 << 18;
 
-export function hasAnswers({ submissions, points }: Answers): boolean {
-  return Object.keys({ ...submissions, ...points }).length > 0;
+/** True if there is something to save. The page chooses the option `canvas` by itself. */
+export function hasInput({ answers, options }: Work): boolean {
+  const { canvas: _, ...chosen } = options;
+  return (
+    Object.keys({ ...answers.submissions, ...answers.points }).length > 0 ||
+    Object.values(chosen).some((value) => value !== undefined)
+  );
+}
+
+export function answersText(exercise: string, { answers, options }: Work): string {
+  return `${JSON.stringify({ exercise, ...answers, options }, undefined, 2)}\n`;
 }
 
 /** Sets the owners of a submission. `undefined` withdraws the answer. */
@@ -37,11 +56,21 @@ export function withPoints(
   return { ...answers, points: points === undefined ? others : { ...others, [keys[0]]: points } };
 }
 
-export function merged(earlier: Answers, later: Partial<Answers>): Answers {
+/** Returns the work with the contents of a file, which take precedence. */
+export function merged({ answers, options }: Work, file: AnswersFile): Work {
+  const { options: saved, ...later } = file;
+  // A file that was written by hand may give the points or a column as a number.
+  const entries = Object.entries(saved ?? {}).map(([name, value]) => [
+    name,
+    typeof value === "number" ? String(value) : value,
+  ]);
   return {
-    ...later,
-    submissions: { ...earlier.submissions, ...later.submissions },
-    points: { ...earlier.points, ...later.points },
+    answers: {
+      ...later,
+      submissions: { ...answers.submissions, ...later.submissions },
+      points: { ...answers.points, ...later.points },
+    },
+    options: { ...options, ...Object.fromEntries(entries) },
   };
 }
 
@@ -49,10 +78,13 @@ export function merged(earlier: Answers, later: Partial<Answers>): Answers {
 export async function findAnswers(files: readonly NamedFile[]) {
   for (const named of files.filter(({ name }) => /^[^/]*\.json$/i.test(name))) {
     try {
-      const answers: Partial<Answers> = JSON.parse(
+      const answers: AnswersFile = JSON.parse(
         await fileText(named.file.slice(0, ANSWERS_BYTES_MAX)),
       );
-      if (typeof (answers.submissions ?? answers.points) === "object") {
+      if (
+        typeof (answers.submissions ?? answers.points ?? (answers.exercise && answers.options)) ===
+        "object"
+      ) {
         return { named, answers };
       }
     } catch {

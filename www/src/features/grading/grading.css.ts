@@ -1,17 +1,7 @@
 import { css } from "lit";
 
-const problem = css`
-  .problem {
-    padding: 0.625rem 0.875rem;
-    border: 1px solid var(--_danger);
-    border-radius: 8px;
-    background: var(--_surface);
-  }
-`;
-
 /** The style of the cards for the exercise and for the students' files. */
 export const inputs = css`
-  ${problem}
   .cards ~ :not(:empty),
   raft-grades {
     margin-block-start: 1rem;
@@ -20,18 +10,6 @@ export const inputs = css`
   .added {
     flex: 1;
     align-content: start;
-  }
-  .added li {
-    display: flex;
-    align-items: center;
-    padding-inline-start: 0.75rem;
-    border: 1px solid var(--_line);
-    border-radius: 8px;
-    background: var(--_surface);
-  }
-  .added button {
-    flex: none;
-    padding-inline: 0.75rem;
   }
   .progress {
     display: grid;
@@ -45,7 +23,6 @@ export const inputs = css`
 
 /** The style of the results. */
 export const grades = css`
-  ${problem}
   :host {
     --_amber: light-dark(#8a5300, #f2b84b);
   }

@@ -20,21 +20,8 @@ export interface Exercise {
   readonly about: string;
 }
 
-/** A file or a folder that the teacher has added, and can remove again. */
-export interface Addition {
-  /** An addition replaces an earlier one with the same key. */
-  readonly key: string;
-  readonly label: string;
-  readonly files: readonly NamedFile[];
-}
-
 /** The largest file that can be an exercise. */
 const EXERCISE_BYTES_MAX = 4 << 20;
-/**
- * If more loose files and folders than this are added at once, they are listed together as one
- * addition.
- */
-const LISTED_MAX = 4;
 
 /** Reads an exercise from its link or from the text of its file. Throws if it can't be graded. */
 export async function readExercise(given: string): Promise<Exercise> {
@@ -66,31 +53,4 @@ export async function findExercise(files: readonly NamedFile[]): Promise<NamedFi
     }
   }
   return undefined;
-}
-
-/**
- * Groups the chosen files into one addition for each top-level folder and each loose file. If that
- * would give more than `LISTED_MAX` additions, returns a single addition with all files.
- */
-export function additionsOf(files: readonly NamedFile[]): Addition[] {
-  const loose = files.filter(({ name }) => !name.includes("/"));
-  const folders = new Map<string, NamedFile[]>();
-  for (const named of files.filter(({ name }) => name.includes("/"))) {
-    const [folder = ""] = named.name.split("/");
-    const inFolder = folders.get(folder) ?? [];
-    inFolder.push(named);
-    folders.set(folder, inFolder);
-  }
-  if (loose.length + folders.size > LISTED_MAX) {
-    const key = files.map(({ name }) => name).join();
-    return [{ key, label: counted(words.loose_files, files.length), files }];
-  }
-  return [
-    ...loose.map((named) => ({ key: named.name, label: named.name, files: [named] })),
-    ...Array.from(folders, ([name, files]) => ({
-      key: name,
-      label: say(words.folder_files, { name, count: files.length }),
-      files: files.sort((one, other) => (one.name < other.name ? -1 : 1)),
-    })),
-  ];
 }

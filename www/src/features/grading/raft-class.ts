@@ -11,6 +11,7 @@ import { picker } from "../../cluster/ui/files/pickers.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { examThemes } from "../guide/course/chapters.js";
 import { themesAsked } from "../guide/course/outline.js";
+import { type Addition, additionList, withFiles } from "./additions.js";
 import {
   askedIn,
   compared,
@@ -29,12 +30,18 @@ import { room } from "./teachers.css.js";
 
 export class RaftClass extends anyLanguage(LitElement) {
   static override properties = {
-    opened: { state: true },
+    additions: { state: true },
+    pasted: { state: true },
+    notice: { state: true },
     said: { state: true },
   };
   readonly #themes = examThemes();
-  /** The results from the files, and those from the pasted list. */
-  declare private opened: Readonly<Record<string, HandedIn>>;
+  declare private additions: readonly Addition[];
+  /** The results in each addition, once it has been read. */
+  readonly #read = new WeakMap<Addition, HandedIn>();
+  declare private pasted: HandedIn | undefined;
+  /** The sentence about the files that the latest ones have replaced. */
+  declare private notice: string | undefined;
   declare private said: string;
 
   static override styles = [
@@ -70,28 +77,44 @@ export class RaftClass extends anyLanguage(LitElement) {
 
   constructor() {
     super();
-    this.opened = {};
+    this.additions = [];
     this.said = "";
   }
 
-  /** Shows the results in these files, in place of those from earlier files. */
+  /** Adds the results in these files. */
   async take(files: readonly NamedFile[]): Promise<void> {
-    const handedIn = await readClass(files);
-    this.opened = { ...this.opened, files: handedIn };
+    const { additions, notice } = withFiles(this.additions, files);
+    this.additions = additions;
+    this.notice = notice;
+    const unread = additions.filter((addition) => !this.#read.has(addition));
+    await Promise.all(
+      unread.map(async (addition) => this.#read.set(addition, await readClass(addition.files))),
+    );
+    this.requestUpdate();
   }
 
+  readonly #keep = (additions: readonly Addition[]) => {
+    this.additions = additions;
+    this.notice = undefined;
+    this.renderRoot.querySelector<HTMLElement>(".add button")?.focus();
+  };
+
   override render() {
-    const all = Object.values(this.opened);
+    const all = [...this.additions.map((it) => this.#read.get(it)), this.pasted].filter(
+      (it) => it !== undefined,
+    );
     const people = all.flatMap((it) => it.people);
     const leftOut = all.flatMap((it) => it.leftOut);
     const take = (files: NamedFile[]) => this.take(files);
     return html`<p class="about">${words.class_about}</p>
       <div class="card">
-        <div class="row">
+        ${this.additions.length > 0 ? additionList(this.additions, this.#keep) : nothing}
+        <div class="row add">
           ${picker("files", teacherWords.choose_files, take)} ${picker("folder", teacherWords.choose_folder, take)}
         </div>
         <label class="field">${words.class_paste} <textarea name="list" rows="3" @input=${this.#paste}></textarea></label>
       </div>
+      ${this.notice ? html`<p class="problem" role="alert">${this.notice}</p>` : nothing}
       ${leftOut.length === 0 ? nothing : leftOutText(leftOut)}
       ${people.length === 0 ? nothing : this.#results(people)}
       <output>${this.said}</output>`;
@@ -172,14 +195,13 @@ export class RaftClass extends anyLanguage(LitElement) {
   }
 
   readonly #paste = ({ target }: Event) => {
-    const { value, name } = target as HTMLTextAreaElement;
-    this.opened = { ...this.opened, [name]: peopleIn(value) };
+    this.pasted = peopleIn((target as HTMLTextAreaElement).value);
   };
 }
 
 function leftOutText(leftOut: readonly string[]) {
   return html`<p>${say(words.class_left_out, { number: leftOut.length })}</p>
-    <ul class="muted">
+    <ul class="muted left-out">
       ${leftOut.map((it) => html`<li>${it}</li>`)}
     </ul>`;
 }

@@ -12,7 +12,7 @@ import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { download } from "../../cluster/ui/files/download.js";
 import { repeat } from "../../cluster/ui/repeat.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
-import { type Answer, type Answers, hasAnswers } from "./answers.js";
+import { type Answer, type Answers, answersText, hasInput } from "./answers.js";
 import { grades } from "./grading.css.js";
 import type { Results } from "./jobs.js";
 import { openQuestions, questionList } from "./questions.js";
@@ -21,6 +21,8 @@ import { room } from "./teachers.css.js";
 
 /** The value of the selector's option that lets the grader detect the column automatically. */
 const AUTOMATIC = "#0";
+
+type SavedFile = "gradebook" | "details" | "answers";
 
 export class RaftGrades extends anyLanguage(LitElement) {
   static override properties = {
@@ -49,7 +51,7 @@ export class RaftGrades extends anyLanguage(LitElement) {
    * The file to save once regrading has finished, if the teacher pressed a save button during
    * regrading.
    */
-  #wanted: "gradebook" | "details" | undefined;
+  #wanted: SavedFile | undefined;
   /** The key of the question that gets the focus once regrading has finished. */
   #focused: string | undefined;
 
@@ -175,7 +177,7 @@ export class RaftGrades extends anyLanguage(LitElement) {
       <div class="row">
         <button class="primary" @click=${() => this.#save("gradebook")}>${words.save}</button>
         <button @click=${() => this.#save("details")}>${words.save_details}</button>
-        ${hasAnswers(this.answers) ? html`<button @click=${this.#saveAnswers}>${words.save_answers}</button>` : nothing}
+        ${hasInput(this) ? html`<button @click=${() => this.#save("answers")}>${words.save_answers}</button>` : nothing}
         <output>${this.said ?? nothing}</output>
       </div>
       ${this.warns ? this.#openWarning() : nothing}
@@ -196,17 +198,7 @@ export class RaftGrades extends anyLanguage(LitElement) {
     </div>`;
   }
 
-  readonly #saveAnswers = () => {
-    const file = { exercise: this.results.report.exercise, ...this.answers };
-    this.said = download(
-      "answers.json",
-      "application/json",
-      `${JSON.stringify(file, undefined, 2)}\n`,
-    );
-    this.dispatchEvent(new CustomEvent("raft-saved"));
-  };
-
-  #save(file: "gradebook" | "details", isWarned = false): void {
+  #save(file: SavedFile, isWarned = false): void {
     // Clicking the button also commits an edited field, which starts regrading. Wait for the new
     // results, so that the file reflects the edit.
     if (this.busy) {
@@ -224,8 +216,13 @@ export class RaftGrades extends anyLanguage(LitElement) {
     if (this.warns) {
       return;
     }
-    const name = `${this.fileName}${file === "gradebook" ? "points" : "details"}.csv`;
-    this.said = download(name, "text/csv", this.results[file]);
+    if (file === "answers") {
+      const text = answersText(this.results.report.exercise, this);
+      this.said = download("answers.json", "application/json", text);
+    } else {
+      const name = `${this.fileName}${file === "gradebook" ? "points" : "details"}.csv`;
+      this.said = download(name, "text/csv", this.results[file]);
+    }
     this.dispatchEvent(new CustomEvent("raft-saved"));
   }
 

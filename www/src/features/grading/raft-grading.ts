@@ -14,23 +14,27 @@ import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { picker } from "../../cluster/ui/files/pickers.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { fragmentOf } from "../guide/exercise/exercise.js";
-import { type Answers, findAnswers, hasAnswers, merged, NO_ANSWERS } from "./answers.js";
+import { type Addition, additionList, withFiles } from "./additions.js";
+import { type Answers, findAnswers, hasInput, merged, NO_WORK, type Work } from "./answers.js";
 import { GRADER_MODULE } from "./grader.js";
 import { inputs } from "./grading.css.js";
-import {
-  type Addition,
-  additionsOf,
-  type Exercise,
-  exerciseText,
-  findExercise,
-  readExercise,
-} from "./inputs.js";
+import { type Exercise, exerciseText, findExercise, readExercise } from "./inputs.js";
 import type { JOBS, Progress, Refusal, Results } from "./jobs.js";
 import { room } from "./teachers.css.js";
 import WorkerFile from "./worker.js?worker";
 
 /** Grading starts this long after the last keystroke in the pasted text. */
 const TYPING_MS = 300;
+
+/** The state of the teacher's input for one exercise. */
+interface Desk {
+  /** The exercise's title, or `undefined` before the first exercise is chosen. */
+  title?: string;
+  work: Work;
+  /** The latest input that the grader has accepted. It is restored if a dropped file is refused. */
+  accepted: Work;
+  isSaved: boolean;
+}
 
 export class RaftGrading extends anyLanguage(LitElement) {
   static override properties = {
@@ -55,13 +59,9 @@ export class RaftGrading extends anyLanguage(LitElement) {
   /** The reason why an option or a file is no longer used. */
   declare private notice: string | undefined;
 
-  #options: GradingOptions = {};
-  #answers = NO_ANSWERS;
-  /** The latest answers that the grader has accepted. They are restored if a dropped file is refused. */
-  #accepted = NO_ANSWERS;
-  /** The link to the exercise that the answers are for. */
-  #answered: string | undefined;
-  #isSaved = true;
+  /** The input for each exercise by its link, since points for one exercise must not end up in the grades of another. */
+  readonly #desks = new Map<string, Desk>();
+  #desk = emptyDesk();
   #filesVersion = 0;
   /** The number of the latest grading. The results of earlier ones are dropped. */
   #turn = 0;
@@ -80,7 +80,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
     this.pasted = "";
     // iOS never sends this event, so `<raft-grades>` also warns in a sentence.
     window.addEventListener("beforeunload", (event) => {
-      if (!this.#isSaved && hasAnswers(this.#answers)) {
+      if ([...this.#desks.values()].some(({ isSaved, work }) => !isSaved && hasInput(work))) {
         event.preventDefault();
       }
     });
@@ -101,24 +101,16 @@ export class RaftGrading extends anyLanguage(LitElement) {
       (await findExercise(files.filter(isLoose))) ??
       (this.exercise ? undefined : await findExercise(files));
     const saved = await findAnswers(files);
-    const added = additionsOf(
+    const { additions, notice } = withFiles(
+      this.additions,
       files.filter((named) => !isLoose(named) || (named !== exercise && named !== saved?.named)),
     );
-    const kept = this.additions.filter(
-      ({ key }) => !added.some((addition) => addition.key === key),
-    );
-    const replaced = this.additions.filter((addition) => !kept.includes(addition));
-    this.additions = [...kept, ...added];
-    if (exercise) {
-      await this.#readExercise(exerciseText(exercise.file));
-    }
+    this.additions = additions;
+    const putAside = exercise && (await this.#readExercise(exerciseText(exercise.file)));
     if (saved) {
-      this.#answers = merged(this.#answers, saved.answers);
+      this.#desk.work = merged(this.#desk.work, saved.answers);
     }
-    this.#start();
-    if (replaced.length > 0) {
-      this.notice = say(words.replaced, { names: replaced.map(({ label }) => label).join(", ") });
-    }
+    this.#start(notice, putAside);
   }
 
   override render() {
@@ -134,26 +126,26 @@ export class RaftGrading extends anyLanguage(LitElement) {
         results
           ? html`<raft-grades
               .results=${results}
-              .options=${this.#options}
-              .answers=${this.#answers}
+              .options=${this.#desk.work.options}
+              .answers=${this.#desk.work.answers}
               .problem=${problem}
               .busy=${progress !== undefined}
               .fileName=${this.#fileName()}
-              @raft-options=${({ detail }: CustomEvent<GradingOptions>) => this.#grade(detail)}
-              @raft-answers=${this.#onAnswers}
+              @raft-options=${({ detail }: CustomEvent<GradingOptions>) => this.#edit({ options: detail })}
+              @raft-answers=${({ detail }: CustomEvent<Answers>) => this.#edit({ answers: detail })}
               @raft-saved=${this.#onSaved}
             ></raft-grades>`
           : nothing
       }`;
   }
 
-  readonly #onAnswers = ({ detail }: CustomEvent<Answers>) => {
-    [this.#answers, this.#isSaved] = [detail, false];
-    void this.#grade(this.#options);
-  };
+  #edit(change: Partial<Work>): void {
+    this.#desk.isSaved = false;
+    void this.#grade(change);
+  }
 
   readonly #onSaved = () => {
-    this.#isSaved = true;
+    this.#desk.isSaved = true;
   };
 
   #exerciseCard() {
@@ -179,34 +171,30 @@ export class RaftGrading extends anyLanguage(LitElement) {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => this.#start(), TYPING_MS);
     };
-    const item = (addition: Addition) => html`<li>
-      ${addition.label}
-      <button class="plain" aria-label=${say(words.remove, { name: addition.label })} @click=${() => this.#remove(addition)}>×</button>
-    </li>`;
     return html`<section class="card" aria-labelledby="handed-in">
       <h3 id="handed-in">${step(2, this.#files().length > 0)} ${words.handed_in}</h3>
       ${
         this.additions.length > 0
-          ? html`<ul class="added row">${this.additions.map(item)}</ul>`
+          ? additionList(this.additions, (rest) => this.#keep(rest))
           : html`<p class="muted">${words.handed_in_kinds}</p>`
       }
       <div class="row add">${picker("files", words.choose_files, take)} ${picker("folder", words.choose_folder, take)}</div>
-      <label class="field">${words.handed_in_paste} <textarea rows="1" wrap="off" spellcheck="false" @input=${paste}></textarea></label>
+      <label class="field">${words.handed_in_paste} <textarea rows="4" wrap="off" spellcheck="false" @input=${paste}></textarea></label>
     </section>`;
   }
 
-  #remove(removed: Addition): void {
-    this.additions = this.additions.filter((addition) => addition !== removed);
+  #keep(additions: readonly Addition[]): void {
+    this.additions = additions;
     this.renderRoot.querySelector<HTMLElement>(".add button")?.focus();
     this.#start();
   }
 
   async #setExercise(given: string | Promise<string>): Promise<void> {
-    await this.#readExercise(given);
-    this.#start();
+    this.#start(await this.#readExercise(given));
   }
 
-  async #readExercise(given: string | Promise<string>): Promise<void> {
+  /** Returns a notice if the teacher's input for the previous exercise is put aside. */
+  async #readExercise(given: string | Promise<string>): Promise<string | undefined> {
     try {
       const text = await given;
       this.exercise = text.trim() === "" ? undefined : await readExercise(text);
@@ -215,14 +203,19 @@ export class RaftGrading extends anyLanguage(LitElement) {
       this.exercise = undefined;
       this.exerciseProblem = say(words.exercise_bad, { reason: errorText(error) });
     }
-    if (this.exercise) {
-      // Points that were entered for one exercise must not end up in the grades of another.
-      const link = fragmentOf(this.exercise.text) ?? this.exercise.text;
-      if (link !== (this.#answered ?? link)) {
-        [this.#answers, this.#accepted, this.#options] = [NO_ANSWERS, NO_ANSWERS, {}];
-      }
-      this.#answered = link;
-    }
+    return this.exercise && this.#turnTo(this.exercise);
+  }
+
+  #turnTo({ text, title }: Exercise): string | undefined {
+    const link = fragmentOf(text) ?? text;
+    const left = this.#desk;
+    // A file of answers may have come before the first exercise.
+    this.#desk = this.#desks.get(link) ?? (left.title === undefined ? left : emptyDesk());
+    this.#desk.title = title;
+    this.#desks.set(link, this.#desk);
+    return left !== this.#desk && hasInput(left.work)
+      ? say(words.work_kept, { title: left.title ?? "" })
+      : undefined;
   }
 
   #files() {
@@ -241,20 +234,25 @@ export class RaftGrading extends anyLanguage(LitElement) {
   }
 
   /** Grades new files or a new exercise, with the teacher's answers and the options that still fit. */
-  #start(): void {
+  #start(...notices: (string | undefined)[]): void {
     if (this.progress) {
       this.#worker.stop();
     }
     this.results = undefined;
-    this.notice = undefined;
+    this.notice = notices.filter(Boolean).join(" ");
     this.#filesVersion += 1;
-    void this.#grade(this.#options);
+    void this.#grade();
   }
 
-  async #grade(options: GradingOptions): Promise<void> {
+  async #grade(change: Partial<Work> = {}): Promise<void> {
     const turn = ++this.#turn;
     const files = this.#files();
-    [this.#options, this.problem, this.progress] = [options, undefined, undefined];
+    const desk = this.#desk;
+    const work = { ...desk.work, ...change };
+    const { answers, options } = work;
+    desk.work = work;
+    this.problem = undefined;
+    this.progress = undefined;
     if (!this.exercise || files.length === 0) {
       return;
     }
@@ -263,7 +261,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
       exercise: this.exercise.text,
       files,
       filesVersion: this.#filesVersion,
-      options: { ...options, answers: JSON.stringify(this.#answers) },
+      options: { ...options, answers: JSON.stringify(answers) },
     };
     const report = (progress: Progress) => {
       this.progress = progress;
@@ -280,27 +278,34 @@ export class RaftGrading extends anyLanguage(LitElement) {
     } else if (options.canvas === undefined && outcome.report.columns.table === "canvas_quiz") {
       // Canvas can't import its own quiz report, so grade again to produce a table that it can
       // import.
-      await this.#grade({ ...options, canvas: true });
+      await this.#grade({ options: { ...options, canvas: true } });
     } else {
-      [this.results, this.#accepted] = [outcome, this.#answers];
+      this.results = outcome;
+      desk.accepted = work;
     }
   }
 
   /** Reports a refusal. If new files do not fit an earlier choice, grades them without that choice. */
   async #refused({ reason, option }: Refusal): Promise<void> {
-    const chosen = Object.entries(this.#options);
+    const { work, accepted } = this.#desk;
+    const chosen = Object.entries(work.options);
     const kept = chosen.filter(([name]) => name !== option);
-    if (option === "answers" && this.#answers !== this.#accepted) {
+    // Only a file can hold options that the grader cannot read.
+    const isOfFile = option === "answers" || option?.startsWith("options");
+    if (isOfFile && work.answers !== accepted.answers) {
       this.notice = say(words.answers_bad, { reason });
-      this.#answers = this.#accepted;
-      await this.#grade(this.#options);
+      await this.#grade(accepted);
     } else if (!this.results && kept.length < chosen.length) {
       this.notice = option === "canvas" ? this.notice : say(words.choice_dropped, { reason });
-      await this.#grade(Object.fromEntries(kept));
+      await this.#grade({ options: Object.fromEntries(kept) });
     } else {
       this.problem = say(words.failed, { reason });
     }
   }
+}
+
+function emptyDesk(): Desk {
+  return { work: NO_WORK, accepted: NO_WORK, isSaved: true };
 }
 
 function step(number: number, isDone: boolean) {

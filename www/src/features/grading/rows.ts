@@ -1,5 +1,6 @@
 /** Renders the students' results: the overview, and a row for each student. */
-import { html, nothing } from "lit";
+import { html, noChange, nothing } from "lit";
+import { Directive, directive, type PropertyPart } from "lit/directive.js";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
 import type { GradedStudent, GradeStatus, HandedIn } from "../../../pkg/grader.js";
 import { count, counted, say } from "../../base/text/say.js";
@@ -83,6 +84,27 @@ function handedIn({ handed_in, needs_review }: GradedStudent, answer: Answer) {
       </details>`;
 }
 
+/** Sets a field's value, unless the teacher is typing in it. Results arrive some time after the change that caused them. */
+const unlessTyping = directive(
+  class extends Directive {
+    #last = "";
+
+    render(value: string): unknown {
+      return value;
+    }
+
+    override update({ element }: PropertyPart, [value]: [string]): unknown {
+      const input = element as HTMLInputElement;
+      const isTyping = input.matches(":focus") && input.value !== this.#last;
+      if (value !== this.#last && !isTyping) {
+        input.value = value;
+      }
+      this.#last = value;
+      return noChange;
+    }
+  },
+);
+
 function pointsField({ key, entered_as, label, points }: GradedStudent, answer: Answer) {
   const shown = String(points ?? "");
   const enter = ({ target }: Event) => {
@@ -97,7 +119,7 @@ function pointsField({ key, entered_as, label, points }: GradedStudent, answer: 
     }
   };
   return html`<span class="field">
-    <input inputmode="decimal" class=${entered_as.length > 0 ? "entered" : ""} aria-label=${say(words.points_of, { name: label })} .value=${shown} @change=${enter} />
+    <input inputmode="decimal" class=${entered_as.length > 0 ? "entered" : ""} aria-label=${say(words.points_of, { name: label })} .value=${unlessTyping(shown)} @change=${enter} />
   </span>`;
 }
 

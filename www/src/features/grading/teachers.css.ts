@@ -95,6 +95,30 @@ export const room = css`
   textarea {
     resize: vertical;
   }
+  .problem {
+    padding: 0.625rem 0.875rem;
+    border: 1px solid var(--_danger);
+    border-radius: 8px;
+    background: var(--_surface);
+  }
+  .added li {
+    display: flex;
+    align-items: center;
+    padding-inline-start: 0.75rem;
+    border: 1px solid var(--_line);
+    border-radius: 8px;
+    background: var(--_surface);
+    overflow-wrap: anywhere;
+  }
+  .added li button {
+    flex: none;
+    padding-inline: 0.75rem;
+  }
+  details > .added {
+    max-height: 16rem;
+    margin-block: 0.5rem;
+    overflow: auto;
+  }
   @media (width < 30rem) {
     .row > button {
       flex: auto;
