@@ -107,6 +107,27 @@ test("solved tasks survive a reload, for their student number only", async ({ pa
   await expect(cluster.getByText("2 of 2 tasks: 4 of 4 points")).toBeVisible();
 });
 
+test("“Learn” leads back to the exercise after reloads in the laboratory", async ({ page }) => {
+  const cluster = await openLesson(page, { ...SHEET, own_seed: true });
+  await cluster.getByLabel("Student number", { exact: true }).fill("4711");
+  await press(cluster, "Start");
+  await act(cluster, CUT_OFF);
+  const code = await cluster.getByLabel("Your code to hand in").inputValue();
+  await expect(page).toHaveURL(/#exercise\./);
+  const link = page.url();
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await expect(page).toHaveURL(/#run\./);
+  for (const action of CRASHES) {
+    await page.reload();
+    await ready(cluster);
+    await act(cluster, action);
+  }
+  await page.getByRole("link", { name: "Learn" }).click();
+  await expect(cluster.getByRole("button", { name: "No. 4711" })).toBeVisible();
+  await expect(cluster.getByLabel("Your code to hand in")).toHaveValue(code);
+  await expect(page).toHaveURL(link);
+});
+
 test(
   "a move in one task never becomes part of the next task",
   withLearner((learner) => {

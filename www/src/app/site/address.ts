@@ -5,8 +5,11 @@
  * touches the address.
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { isExercise } from "../../features/guide/exercise/exercise.js";
+import type { Assignment } from "../../features/guide/exercise/homework.js";
 import type { State } from "../../model/core/state.js";
 import { actionsIn } from "../../model/core/time/action-count.js";
+import type { WorldSource } from "../../model/core/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";
@@ -62,6 +65,8 @@ export class AddressBar {
   #mode: "writing" | "opening" | "faulty" = "writing";
   /** True while the address names a lesson that is not loaded. The cluster shown meanwhile must not replace it. */
   #awaitsLesson = false;
+  /** The exercise whose run the laboratory has opened from the address, and the source of that run. */
+  #recalled: { assignment: Assignment | undefined; source: WorldSource } | undefined;
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
@@ -93,7 +98,7 @@ export class AddressBar {
       this.#written = location.hash;
       cluster.scenario = location.hash;
       // The controller notes the link just after this event.
-      const recall = () => queueMicrotask(() => this.#recallSharedRun());
+      const recall = () => queueMicrotask(() => this.#recallOrigin());
       cluster.addEventListener("raft-ready", recall, { once: true });
     } else if (sectionOf(location) === "learn") {
       this.#written = location.hash;
@@ -118,7 +123,14 @@ export class AddressBar {
     if (section === "learn" && this.#cluster.controller.state.coursePage) {
       this.#awaitsLesson = false;
     }
-    if (this.#mode !== "faulty" && this.#places.hasOther(section)) {
+    const assignment = this.#assignment();
+    if (section === "learn" && assignment && !isExercise(this.#cluster.controller.source)) {
+      withLessons(this.#cluster, () => {
+        this.#write();
+        this.#places.show(section);
+        this.#cluster.controller.guide.homework.resume(assignment);
+      });
+    } else if (this.#mode !== "faulty" && this.#places.hasOther(section)) {
       this.#write();
       this.#put(`#${section}`, "pushState");
       void this.#restore(section);
@@ -231,15 +243,26 @@ export class AddressBar {
     const opened = isLesson || (isLinkText(hash) && this.#places.open(hash));
     this.#mode = opened ? "writing" : "faulty";
     if (opened && !isLesson) {
-      this.#recallSharedRun();
+      this.#recallOrigin();
     }
   }
 
-  /** An address that this page has written holds the reader's own run. Its entry knows from which link that run came. */
-  #recallSharedRun(): void {
+  /** An address that this page has written holds the reader's own run. Its entry knows from which link or exercise that run came. */
+  #recallOrigin(): void {
+    const { controller } = this.#cluster;
     if (history.state) {
-      this.#cluster.controller.set({ sharedRun: history.state.sharedRun });
+      controller.set({ sharedRun: history.state.sharedRun });
     }
+    this.#recalled = { assignment: history.state?.assignment, source: controller.source };
+  }
+
+  /** Returns the exercise that the cluster belongs to. The laboratory's address holds only its run. */
+  #assignment(): Assignment | undefined {
+    const { source, guide } = this.#cluster.controller;
+    if (isExercise(source)) {
+      return guide?.homework.assignmentOf(source);
+    }
+    return source === this.#recalled?.source ? this.#recalled.assignment : undefined;
   }
 
   /**
@@ -300,7 +323,8 @@ export class AddressBar {
     // A reload must not take the welcome from a newcomer who has only looked.
     const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
     const { sharedRun } = this.#cluster.controller.state;
-    history[how]({ isFirstVisit, sharedRun }, "", `${bareAddress()}${fragment}`);
+    const assignment = this.#assignment();
+    history[how]({ isFirstVisit, sharedRun, assignment }, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }
 }

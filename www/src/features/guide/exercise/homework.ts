@@ -21,6 +21,12 @@ import { fragmentOf, gradedTasks, isExercise, pointsOf } from "./exercise.js";
 import { keepCode, keptCodes } from "./kept.js";
 import { type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
+/** An exercise as it was handed out, and the number with which a student works on it. */
+export interface Assignment {
+  readonly exercise: WorldSource;
+  readonly number: string | undefined;
+}
+
 export class Homework {
   readonly #controller: Controller;
   /** The exercise as the teacher handed it out, and as it runs with the student's number. */
@@ -62,8 +68,7 @@ export class Homework {
    * Opens the exercise with the seed that is derived from this student number. Solutions made with
    * another number do not count.
    */
-  start(number: string): void {
-    const handedOut = this.#handedOut;
+  start(number: string, handedOut = this.#handedOut): void {
     const seed = enterCore(() => seedOfNumber(number));
     if (handedOut === undefined || seed === undefined) {
       return;
@@ -74,6 +79,22 @@ export class Homework {
     }
     this.#number = number;
     this.#controller.open(own);
+  }
+
+  /** Returns the assignment that a running exercise belongs to. */
+  assignmentOf(source: WorldSource): Assignment {
+    return source === this.#running
+      ? { exercise: this.#handedOut ?? source, number: this.#number }
+      : { exercise: source, number: undefined };
+  }
+
+  /** Opens an assignment again, with the solutions that the browser has kept. */
+  resume({ exercise, number }: Assignment): void {
+    if (number === undefined) {
+      this.#controller.open(exercise);
+    } else {
+      this.start(number, exercise);
+    }
   }
 
   /** Shows the form for the student number again. */
