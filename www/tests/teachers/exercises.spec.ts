@@ -28,6 +28,14 @@ async function make(page: Page): Promise<Locator> {
   return page.getByRole("dialog", { name: "Make an exercise" });
 }
 
+const ownClusters = (dialog: Locator) => dialog.getByLabel(/Each student has a cluster/);
+
+async function savedExercise(page: Page, dialog: Locator) {
+  const saving = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Save as a file" }).click();
+  return JSON.parse(await readFile(await (await saving).path(), "utf8"));
+}
+
 /** Returns the dialog's code for embedding the exercise. */
 const codeOf = (dialog: Locator) => dialog.getByLabel("Code", { exact: true }).inputValue();
 
@@ -43,6 +51,7 @@ test("an exercise is made from what was done, put into another page, solved and 
     "Make two replicas believe that they lead. You may cut and heal links.",
   );
   await dialog.getByLabel("Hints, one per line").fill("A leader can't know.\nCut it off.");
+  await ownClusters(dialog).uncheck();
   const tag = await codeOf(dialog);
   expect(tag.length).toBeLessThan(1000);
 
@@ -79,7 +88,6 @@ test("an exercise is made from what was done, put into another page, solved and 
 
 test("each student has a cluster of their own, by their number", async ({ page }) => {
   const dialog = await make(page);
-  await dialog.getByLabel(/Each student has a cluster/).check();
   await dialog.getByRole("button", { name: "Try it" }).click();
   const cluster = page.locator("raft-cluster");
   await cluster.getByLabel("Student number", { exact: true }).fill("s-12 34");
@@ -99,6 +107,7 @@ test("what is reached by itself is no exercise, and one can be changed", async (
   await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "running": 3 }');
   await dialog.getByLabel("Text for students").fill("Only three may run.");
   await dialog.getByLabel("crash and restart replicas").check();
+  await ownClusters(dialog).uncheck();
   await dialog.getByRole("button", { name: "Try it" }).click();
   const cluster = page.locator("raft-cluster");
   await expect(cluster.getByText("Only three may run.")).toBeVisible();
@@ -115,6 +124,7 @@ test("what is reached by itself is no exercise, and one can be changed", async (
   await expect(again.getByLabel("Text for students")).toHaveValue("Only three may run.");
   await expect(again.getByRole("textbox", { name: "Condition" })).toHaveValue('{"running":3}');
   await expect(again.getByLabel("crash and restart replicas")).toBeChecked();
+  await expect(ownClusters(again)).not.toBeChecked();
 });
 
 test("the form says whether it can be solved, and makes one file for Hugo", async ({ page }) => {
@@ -145,9 +155,16 @@ test("a cluster for each student is tried with fifty numbers", async ({ page }) 
   const dialog = await make(page);
   const status = dialog.getByRole("status");
   await dialog.getByLabel("Time limit").fill("1");
-  await dialog.getByLabel(/Each student has a cluster/).check();
+  await expect(dialog.getByRole("button", { name: "Copy link" })).toBeDisabled();
   // The teacher cut off one replica by its number. Each student cuts off the leader of their own cluster.
   await expect(status).toContainText("your solution solves each cluster");
+  expect((await savedExercise(page, dialog)).own_seed).toBe(true);
+  await expect(dialog.getByText("exercise.json")).toBeInViewport();
+
+  // A later failure is reported, but does not change the choice.
+  await dialog.getByLabel("It is solved when they").selectOption("no_leader");
+  await expect(status).toContainText("Not tested");
+  await expect(ownClusters(dialog)).toBeChecked();
 });
 
 test("the form warns of numbers that pass by doing nothing, or cannot pass", async ({ page }) => {
@@ -157,9 +174,11 @@ test("the form warns of numbers that pass by doing nothing, or cannot pass", asy
   await call(cluster, ({ controller }) => controller.attempt({ crash: { replica: "leader" } }));
   await use(page, "Make an exercise");
   const dialog = page.getByRole("dialog", { name: "Make an exercise" });
-  await dialog.getByLabel("Time limit").fill("0.25");
-  await dialog.getByLabel(/Each student has a cluster/).check();
   const status = dialog.getByRole("status");
+  await expect(status).toContainText(/they can share a code.*failed the trial/);
+  expect((await savedExercise(page, dialog)).own_seed).toBeUndefined();
+  await dialog.getByLabel("Time limit").fill("0.25");
+  await ownClusters(dialog).check();
   await expect(status).toContainText(/With \d+ of 50 .* doing nothing solves it/);
   await expect(status).toContainText(/With \d+ of 50 .* your solution does not solve it/);
 });
@@ -194,9 +213,7 @@ test("editing keeps what the form does not show, and the link has no solution", 
   await expect(dialog.getByText("You are editing step 2 of 2")).toBeVisible();
   await expect(dialog.getByText("The file holds a solution")).toBeVisible();
   await dialog.getByLabel("Hints, one per line").fill("Any will do.");
-  const saving = page.waitForEvent("download");
-  await dialog.getByRole("button", { name: "Save as a file" }).click();
-  const saved = JSON.parse(await readFile(await (await saving).path(), "utf8"));
+  const saved = await savedExercise(page, dialog);
   expect(saved).toMatchObject(lesson);
   expect(saved.steps[1].task.hints).toEqual(["Any will do."]);
   expect(saved.steps[1].at_us).toBeUndefined();
@@ -204,4 +221,63 @@ test("editing keeps what the form does not show, and the link has no solution", 
   const [, data = ""] = /#exercise\.1\.([\w-]+)/.exec(await codeOf(dialog)) ?? [];
   const linked = JSON.parse(inflateRawSync(Buffer.from(data, "base64url")).toString());
   expect(linked.steps[1].task).toMatchObject({ ...task, solution: [] });
+});
+
+test("the fields survive further play, a new start and a narrower window", async ({ page }) => {
+  const dialog = await make(page);
+  const cluster = page.locator("raft-cluster");
+  const typed = {
+    Title: "Week 3",
+    "Text for students": "Stop two.",
+    "Hints, one per line": "Any two.",
+    "Time limit": "2",
+  };
+  for (const [label, text] of Object.entries(typed)) {
+    await dialog.getByLabel(label).fill(text);
+  }
+  await ownClusters(dialog).uncheck();
+  await dialog.getByLabel("It is solved when they").selectOption("own");
+  const condition = dialog.getByRole("textbox", { name: "Condition" });
+  await condition.fill('{ "running": ');
+  for (const change of [
+    () => goTo(cluster, 900_000),
+    () => use(page, "Start again"),
+    () => page.setViewportSize({ width: 360, height: 740 }),
+  ]) {
+    await dialog.getByRole("button", { name: "Close" }).click();
+    await page.keyboard.press("Escape");
+    await change();
+    await use(page, "Make an exercise");
+    for (const [label, text] of Object.entries(typed)) {
+      await expect(dialog.getByLabel(label)).toHaveValue(text);
+    }
+    await expect(condition).toHaveValue('{ "running": ');
+    await expect(ownClusters(dialog)).not.toBeChecked();
+  }
+});
+
+test("a mistake is named by its field, and a copied link is confirmed in the dialog", async ({
+  page,
+}) => {
+  const dialog = await make(page);
+  await ownClusters(dialog).uncheck();
+  await dialog.getByLabel("It is solved when they").selectOption("saved");
+  for (const [label, text] of [
+    ["Title", " "],
+    ["Text for students", ""],
+    ["Text for students", "x".repeat(20_000)],
+    ["Put", "y"],
+    ["Time limit (simulated seconds)", "-3"],
+    ["Most actions allowed", "1.5"],
+  ] as const) {
+    const field = dialog.getByLabel(label).first();
+    const before = await field.inputValue();
+    await field.fill(text);
+    await expect(dialog.getByRole("alert")).toContainText(`“${label}”`);
+    await expect(dialog.getByRole("button", { name: "Copy link" })).toHaveCount(0);
+    await field.fill(before);
+  }
+  await page.context().grantPermissions(["clipboard-write"]);
+  await dialog.getByRole("button", { name: "Copy link" }).click();
+  await expect(dialog.getByText("The link is on the clipboard.")).toBeInViewport();
 });

@@ -180,6 +180,8 @@ test("an author takes over, makes an exercise, tries it, and comes back for its 
   );
   await expect(dialog.getByRole("status")).toContainText("It can be solved");
   await dialog.getByRole("button", { name: "Try it" }).click();
+  await cluster.getByLabel("Student number", { exact: true }).fill("4711");
+  await cluster.getByRole("button", { name: "Start", exact: true }).click();
   await expect(cluster.getByRole("button", { name: "Let time run" })).toBeVisible();
   expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([1, 1, 0]);
   await call(cluster, ({ controller }) => {

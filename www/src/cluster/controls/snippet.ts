@@ -35,12 +35,15 @@ export class RaftSnippet extends Part {
     embedding: { attribute: false },
     savedPicture: { attribute: false },
     pictureToggled: { attribute: false },
+    say: { attribute: false },
   };
   declare embedding: Embedding;
   /** The SVG that “Picture (SVG)” saves, if the code may hold a picture of another moment. */
   declare savedPicture: string | undefined;
   /** Called when the author ticks or unticks the picture's box. */
   declare pictureToggled: (() => void) | undefined;
+  /** Shows the outcome of a button, in place of the status line. */
+  declare say: ((text: string) => void) | undefined;
 
   static override styles = [
     shared,
@@ -119,6 +122,14 @@ export class RaftSnippet extends Part {
       </p>`;
   }
 
+  #report(text: string): void {
+    if (this.say) {
+      this.say(text);
+    } else {
+      this.controller.say(text);
+    }
+  }
+
   readonly #choosePicture = (event: Event) => {
     choicesIn(this.controller).pictured = (event.target as HTMLInputElement).checked;
     this.pictureToggled?.();
@@ -128,12 +139,12 @@ export class RaftSnippet extends Part {
   readonly #copy = async () => {
     const area = this.renderRoot.querySelector("textarea");
     const isCopied = await copyText(area?.value ?? "", area);
-    this.controller.say(isCopied ? words.on_the_clipboard : words.copy_from_the_field);
+    this.#report(isCopied ? words.on_the_clipboard : words.copy_from_the_field);
   };
 
   readonly #save = () => {
     const picture = this.savedPicture ?? this.embedding.picture ?? "";
-    this.controller.say(download("moment.svg", "image/svg+xml", picture));
+    this.#report(download("moment.svg", "image/svg+xml", picture));
   };
 }
 

@@ -125,7 +125,7 @@ export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Dra
   );
   return withGoal("two_leaders", {
     original: undefined,
-    title: recording.scenario.title ?? "",
+    title: recording.scenario.title || words.exercise,
     say: "",
     fromUs,
     before,

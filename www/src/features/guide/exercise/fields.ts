@@ -1,56 +1,57 @@
-/** Renders and reads the form of “Make an exercise”. */
+/** Renders the form of “Make an exercise”. */
 import { html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { actionText } from "../../../base/text/actions.js";
 import { seconds } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
-import { type Basis, type Draft, goalText, WRITE } from "./draft.js";
-import {
-  ALLOWED,
-  GOAL_NAMES,
-  type GoalName,
-  type Group,
-  goalOf,
-  isAboutWrite,
-  isAllowed,
-  nameOf,
-  withoutGroups,
-} from "./goals.js";
+import { type Basis, type Draft, goalText } from "./draft.js";
+import { GOAL_NAMES, type GoalName, type Group, isAboutWrite, withoutGroups } from "./goals.js";
+import { ACTIONS, EXAMPLE, SECONDS, type Values } from "./values.js";
 
 /**
  * The maximum number of recent actions that the form offers as starting points for the exercise.
  */
 const BEGINNINGS_MAX = 20;
-const EXAMPLE = '{ "running": 2 }';
 
 interface Form {
-  readonly basis: Basis;
-  /** The values that the fields had at first. The browser keeps what the teacher has typed since. */
-  readonly first: Draft;
+  /** The starting points that the teacher can choose. */
+  readonly beginnings: readonly Beginning[];
+  readonly values: Values;
+  /** The latest draft that could be read from the values. */
   readonly draft: Draft;
   /**
    * True if the teacher's own actions reach this goal, and the goal is not reached without them.
    */
   isReached(name: GoalName): boolean;
-  onInput(event: Event): void;
+  onChange(change: Partial<Values>): void;
 }
 
-export function fields({ basis, first, draft, isReached, onInput }: Form) {
-  const goal = nameOf(draft.goal)?.name ?? "own";
-  const named = nameOf(first.goal);
-  const others = withoutGroups(first.may);
+export function fields({ beginnings, values, draft, isReached, onChange }: Form) {
+  const others = withoutGroups(draft.may);
+  const onInput = ({ target, currentTarget }: Event) => {
+    const { name, value, checked } = target as HTMLInputElement;
+    if (name === "may") {
+      onChange({ may: new FormData(currentTarget as HTMLFormElement).getAll(name) as Group[] });
+    } else if (name === "before") {
+      const { before, fromUs } = beginnings[Number(value)] ?? values.beginning;
+      onChange({ beginning: { before, fromUs } });
+    } else {
+      onChange(name === "own_seed" ? { ownSeed: checked } : { [name]: value });
+    }
+  };
   return html`<form @input=${onInput} @submit=${(event: Event) => event.preventDefault()}>
-    ${editingNote(first)}
+    ${editingNote(draft)}
     <label class="field">
       <span>${words.title}</span>
-      <input name="title" required .value=${first.title} />
+      <input name="title" required .value=${live(values.title)} />
     </label>
     <label class="field">
       <span>${words.begins}</span>
       <select name="before">
-        ${beginnings(basis, first).map(
-          ({ before, fromUs, text }, at) =>
-            html`<option value=${at} ?selected=${before === first.before && fromUs === first.fromUs}>${text}</option>`,
+        ${beginnings.map(
+          (beginning, at) =>
+            html`<option value=${at} .selected=${live(isSame(beginning, values.beginning))}>${beginning.text}</option>`,
         )}
       </select>
     </label>
@@ -59,14 +60,14 @@ export function fields({ basis, first, draft, isReached, onInput }: Form) {
       <select name="goal">
         ${[...GOAL_NAMES, "own" as const].map((name) => {
           const text = goalText(name, draft);
-          return html`<option value=${name} ?selected=${name === (named?.name ?? "own")}>
+          return html`<option value=${name} .selected=${live(name === values.goal)}>
             ${isReached(name) ? say(words.reached, { goal: text }) : text}
           </option>`;
         })}
       </select>
     </label>
     ${
-      goal === "own"
+      values.goal === "own"
         ? html`<label class="field">
             <span>${words.own_goal}</span>
             <textarea
@@ -74,27 +75,27 @@ export function fields({ basis, first, draft, isReached, onInput }: Form) {
               rows="2"
               spellcheck="false"
               title=${say(words.own_goal_about, { example: EXAMPLE })}
-              .value=${named ? EXAMPLE : JSON.stringify(first.goal)}
+              .value=${live(values.own)}
             ></textarea>
           </label>`
-        : isAboutWrite(goal)
+        : isAboutWrite(values.goal)
           ? html`<label class="field">
               <span>${words.write}</span>
-              <input name="write" .value=${named?.write ?? WRITE} />
+              <input name="write" .value=${live(values.write)} />
             </label>`
           : nothing
     }
     <label class="field">
       <span>${words.say}</span>
-      <textarea name="say" rows="3" required .value=${first.say}></textarea>
+      <textarea name="say" rows="3" required .value=${live(values.say)}></textarea>
     </label>
     <div class="field">
       <span id="may">${words.may}</span>
       <fieldset aria-labelledby="may" title=${words.may_about}>
         ${Object.entries(words.allowed).map(([name, text]) => {
-          const checked = isAllowed(name as Group, first.may);
+          const checked = values.may.includes(name as Group);
           return html`<label>
-            <input type="checkbox" name="may" value=${name} .checked=${checked} /> ${text}
+            <input type="checkbox" name="may" value=${name} .checked=${live(checked)} /> ${text}
           </label>`;
         })}
         ${others.length > 0 ? html`<span class="muted">${say(words.also_allowed, { names: others.join(", ") })}</span>` : nothing}
@@ -105,57 +106,24 @@ export function fields({ basis, first, draft, isReached, onInput }: Form) {
       <input
         name="actions"
         type="number"
-        min="1"
-        max="99"
+        min=${ACTIONS.least}
+        max=${ACTIONS.most}
         placeholder=${words.any_number}
-        .value=${String(first.actions ?? "")}
+        .value=${live(values.actions)}
       />
     </label>
     <label class="field">
       <span>${words.seconds}</span>
-      <input name="seconds" type="number" min="0.1" max="600" step="any" required .value=${String(first.seconds)} />
+      <input name="seconds" type="number" min=${SECONDS.least} max=${SECONDS.most} step="any" required .value=${live(values.seconds)} />
     </label>
     <label class="field">
       <span>${words.hints}</span>
-      <textarea name="hints" rows="2" .value=${first.hints.join("\n")}></textarea>
+      <textarea name="hints" rows="2" .value=${live(values.hints)}></textarea>
     </label>
     <label class="wide">
-      <input name="own_seed" type="checkbox" .checked=${first.ownSeed} /> ${words.own_seed}
+      <input name="own_seed" type="checkbox" .checked=${live(values.ownSeed)} /> ${words.own_seed}
     </label>
   </form>`;
-}
-
-/**
- * Reads the form, and returns the draft and the name of its goal. Throws if a custom goal is not
- * valid JSON.
- */
-export function readFields(
-  form: HTMLFormElement,
-  basis: Basis,
-  first: Draft,
-): { draft: Draft; name: GoalName } {
-  const values = new FormData(form);
-  const text = (name: string) => String(values.get(name) ?? "").trim();
-  const { before, fromUs } = beginnings(basis, first)[Number(text("before"))] ?? first;
-  const name = text("goal") as GoalName;
-  const write = text("write").replace(/\s*=\s*/, "=") || WRITE;
-  const checked = values.getAll("may").flatMap((group) => ALLOWED[group as Group]);
-  const draft = {
-    original: first.original,
-    title: text("title"),
-    say: text("say"),
-    before,
-    fromUs,
-    goal: name === "own" ? JSON.parse(text("own") || EXAMPLE) : goalOf(name, write),
-    may: [...new Set([...checked, ...withoutGroups(first.may)])],
-    actions: text("actions") === "" ? undefined : Number(text("actions")),
-    seconds: Number(text("seconds")),
-    hints: text("hints")
-      .split(/\s*\n\s*/)
-      .filter(Boolean),
-    ownSeed: values.has("own_seed"),
-  };
-  return { draft, name };
 }
 
 /** Says which step of a longer lesson the fields change. */
@@ -167,7 +135,7 @@ function editingNote({ original }: Draft) {
 }
 
 /** A starting point of an exercise, with the number of actions that precede it. */
-interface Beginning {
+export interface Beginning {
   readonly before: number;
   readonly fromUs: number;
   readonly text: string;
@@ -176,8 +144,13 @@ interface Beginning {
 /**
  * Returns the options for the exercise's starting point: where the teacher took over, before their first action
  * or one of their latest, or now. If an existing exercise is being edited, its starting point comes first.
+ * `chosen` is an earlier choice, which is offered again.
  */
-function beginnings({ done, opening, nowUs }: Basis, first: Draft): Beginning[] {
+export function beginningsOf(
+  { done, opening, nowUs }: Basis,
+  first: Draft,
+  chosen: Values["beginning"] | undefined,
+): Beginning[] {
   const own = [...done.entries()].slice(opening?.actions);
   const actions = own
     .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
@@ -192,9 +165,18 @@ function beginnings({ done, opening, nowUs }: Basis, first: Draft): Beginning[] 
     opening && { before: opening.actions, fromUs: opening.endUs, text: words.at_opening },
     ...actions,
     { before: done.length, fromUs: nowUs, text: say(words.now, { time: seconds(nowUs) }) },
+    chosen && { ...chosen, text: say(words.as_it_was, { time: seconds(chosen.fromUs) }) },
   ].filter((beginning) => beginning !== undefined);
-  return all.filter(
-    (one) =>
-      one === all.find((other) => other.before === one.before && other.fromUs === one.fromUs),
-  );
+  return all.filter((one) => one === all.find((other) => isSame(one, other)));
+}
+
+/** True if an exercise can begin at this point of the run. The run may have changed since the point was chosen. */
+export function liesIn({ done, opening }: Basis, { before, fromUs }: Values["beginning"]): boolean {
+  const earliestUs = Math.max(done[before - 1]?.at_us ?? 0, opening?.endUs ?? 0);
+  const isBetween = earliestUs <= fromUs && fromUs <= (done[before]?.at_us ?? fromUs);
+  return isBetween && (opening?.actions ?? 0) <= before && before <= done.length;
+}
+
+function isSame(one: Values["beginning"], other: Values["beginning"]): boolean {
+  return one.before === other.before && one.fromUs === other.fromUs;
 }

@@ -57,6 +57,17 @@ export const formStyles = css`
     display: grid;
     margin-block: 0.5rem;
   }
+  /* The dialog may scroll, and the outcome of a button must be in sight. */
+  .said:not(:empty) {
+    position: sticky;
+    inset-block-end: 0;
+    display: grid;
+    gap: 0.25rem;
+    margin-block-start: 0.5rem;
+    padding: 0.5rem 0.75rem;
+    border-radius: 8px;
+    background: linear-gradient(var(--_tint), var(--_tint)) var(--_surface);
+  }
   summary {
     min-height: var(--_target);
     align-content: center;

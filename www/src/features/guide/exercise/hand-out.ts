@@ -1,19 +1,33 @@
 /** The ways to hand out a finished exercise, and to grade it. */
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import status from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { Lesson } from "../../../../pkg/raftarium.js";
 import { shown } from "../../../base/text/say.js";
 import { snippet } from "../../../base/text/snippets.js";
 import { fallbackPicture } from "../../../cluster/stage/picture.js";
+import { copyText } from "../../../cluster/ui/clipboard.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { linkIcon, nextIcon, saveIcon } from "../../../cluster/ui/icons.js";
 import type { Controller } from "../../../model/core/controller.js";
 import { fragmentOf } from "./exercise.js";
 
+/** The outcome of a button, with the link if the teacher must copy it by hand. */
+export interface Said {
+  readonly text: string;
+  readonly link?: string;
+}
+
 interface Finished {
   /** The text of the exercise's file. */
   readonly text: string;
   readonly title: string;
+  /** True while the exercise is tried with many student numbers, which may still change it. */
+  readonly isWaiting: boolean;
+  readonly said: Said | undefined;
+  onSaid(said: Said): void;
+  /** Called when the teacher takes the exercise out of the dialog. */
+  onHandOut(): void;
   /** True if this version of the exercise was saved for Hugo. */
   readonly isSaved: boolean;
   onSaved(): void;
@@ -21,21 +35,35 @@ interface Finished {
 }
 
 export function handOut(controller: Controller, exercise: Finished) {
-  const { text, title, onTry } = exercise;
+  const { text, title, isWaiting, said, onSaid, onHandOut, onTry } = exercise;
   const { run, sharing } = controller;
   const fragment = fragmentOf(text);
   // Students can open a link only if the page is served over HTTP. Only then are the script and the
   // npm archive available next to the page.
   const site = sharing.base?.startsWith("http") ? sharing.base : undefined;
-  const save = () => controller.say(download("exercise.json", "application/json", text));
+  const say = (text: string) => {
+    onHandOut();
+    onSaid({ text });
+  };
+  const save = () => say(download("exercise.json", "application/json", text));
+  const copy = async () => {
+    onHandOut();
+    const link = `${site}#${fragment}`;
+    const isCopied = await copyText(link);
+    onSaid(isCopied ? { text: status.link_copied } : { text: words.copy_by_hand, link });
+  };
+  const preview = () => {
+    onHandOut();
+    onTry(text);
+  };
   const select = (event: Event) => (event.target as HTMLInputElement).select();
   const { steps }: Lesson = JSON.parse(text);
   return html`<div class="buttons">
-      <button class="primary" @click=${() => onTry(text)}>${words.try} ${nextIcon}</button>
-      <button @click=${save}>${saveIcon} ${words.save}</button>
+      <button class="primary" ?disabled=${isWaiting} @click=${preview}>${words.try} ${nextIcon}</button>
+      <button ?disabled=${isWaiting} @click=${save}>${saveIcon} ${words.save}</button>
       ${
         site && fragment
-          ? html`<button @click=${() => sharing.copy(`${site}#${fragment}`)}>${linkIcon} ${words.copy_link}</button>`
+          ? html`<button ?disabled=${isWaiting} @click=${copy}>${linkIcon} ${words.copy_link}</button>`
           : nothing
       }
     </div>
@@ -43,9 +71,19 @@ export function handOut(controller: Controller, exercise: Finished) {
     ${sharing.base !== undefined && !site ? html`<p class="next">${words.no_site}</p>` : nothing}
     ${sharing.base === undefined ? nothing : html`<p class="next">${words.grade_in_page}</p>`}
     ${fragment === undefined ? html`<p>${words.too_long}</p>` : nothing}
-    <details>
+    <details @focusin=${(event: Event) => (event.target as Element).localName !== "summary" && onHandOut()}>
       <summary>${words.more_ways}</summary>
-      ${site && fragment ? html`<div class="buttons">${hugoButton(controller, exercise, shortcode(site, fragment))}</div>` : nothing}
+      ${isWaiting ? html`<p>${words.after_trial}</p>` : moreWays()}
+    </details>
+    <div class="said" aria-live="polite">${said ? html`<p>${said.text}</p>` : nothing}${
+      said?.link
+        ? html`<input readonly aria-label=${words.copy_link} .value=${said.link} @focus=${select} />`
+        : nothing
+    }</div>`;
+
+  function moreWays() {
+    return html`
+      ${site && fragment ? html`<div class="buttons">${hugoButton(exercise, shortcode(site, fragment), say)}</div>` : nothing}
       <label class="next">
         ${words.grade}
         <input readonly .value=${gradeCommand(site, fragment)} @focus=${select} />
@@ -55,16 +93,21 @@ export function handOut(controller: Controller, exercise: Finished) {
           ? nothing
           : html`<raft-snippet
               .controller=${controller}
+              .say=${say}
               .embedding=${{ link: `#${fragment}`, about: title, picture: run && fallbackPicture(run, controller.state, title) }}
             ></raft-snippet>`
-      }
-    </details>`;
+      }`;
+  }
 }
 
-function hugoButton(controller: Controller, { title, isSaved, onSaved }: Finished, text: string) {
+function hugoButton(
+  { title, isSaved, onSaved }: Finished,
+  text: string,
+  say: (text: string) => void,
+) {
   const name = shortcodeName(title);
   const save = () => {
-    controller.say(download(`${name}.html`, "text/html", text));
+    say(download(`${name}.html`, "text/html", text));
     onSaved();
   };
   const code = (text: string) => html`<code>${text}</code>`;

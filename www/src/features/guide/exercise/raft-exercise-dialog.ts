@@ -1,6 +1,5 @@
 /** “Make an exercise”: turns what the teacher has just done into a task for students, in a link, a tag or a file. */
 import { html, nothing } from "lit";
-import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { type GoalView, readLesson } from "../../../../pkg/raftarium.js";
 import { errorText } from "../../../base/wasm/errors.js";
@@ -23,12 +22,21 @@ import {
   withGoal,
 } from "./draft.js";
 import { isExercise } from "./exercise.js";
-import { fields, readFields } from "./fields.js";
+import { type Beginning, beginningsOf, fields, liesIn } from "./fields.js";
 import { formStyles } from "./form.css.js";
 import { GOAL_NAMES, type GoalName, goalOf, type KnownGoal, nameOf } from "./goals.js";
-import { handOut } from "./hand-out.js";
+import { handOut, type Said } from "./hand-out.js";
 import { badBeginning, beyondReach, doubtOf, trialText } from "./solvable.js";
-import { SECONDS_MAX, stepsUs, type Trial, tryNumbers, wayOf } from "./trial.js";
+import { hasFailed, SECONDS_MAX, stepsUs, type Trial, tryNumbers, wayOf } from "./trial.js";
+import { Typing } from "./typing.js";
+import {
+  draftWith,
+  fieldError,
+  numberProblem,
+  textProblem,
+  type Values,
+  valuesOf,
+} from "./values.js";
 
 /**
  * The delay from the teacher's last keystroke until the exercise is tried with many student
@@ -39,16 +47,19 @@ const TRIAL_DELAY_MS = 300;
 export class RaftExerciseDialog extends Part {
   static override properties = {
     basis: { state: true },
+    values: { state: true },
     draft: { state: true },
     reached: { state: true },
     alone: { state: true },
     problem: { state: true },
     saved: { state: true },
+    said: { state: true },
     trial: { state: true },
   };
   static override readonly draws = ["run"] as const;
   declare private basis: Basis | undefined;
-  /** The draft with the current values of the fields. */
+  declare private values: Values;
+  /** The latest draft that could be read from the fields. */
   declare private draft: Draft;
   /**
    * The status of each goal when the teacher's actions are replayed from the beginning of the
@@ -64,6 +75,8 @@ export class RaftExerciseDialog extends Part {
   declare private problem: string;
   /** The draft that was last saved as a Hugo shortcode file. */
   declare private saved: Draft | undefined;
+  /** The outcome of the latest button. The status line is behind the dialog. */
+  declare private said: Said | undefined;
   /**
    * The results so far of testing the exercise with many student numbers. Only set if each student
    * gets their own seed.
@@ -73,9 +86,11 @@ export class RaftExerciseDialog extends Part {
   #trying: AbortController | undefined;
   /** The world that the draft was made from. */
   #made: RunningWorld | undefined;
-  /** The draft with the initial values of the fields. */
+  /** The draft without the teacher's input. */
   #first!: Draft;
-  /** True if the teacher wrote the instructions for students, so they must not be regenerated. */
+  #typing!: Typing;
+  #beginnings: readonly Beginning[] = [];
+  /** True if the edited exercise has instructions of its own, so they must not be regenerated. */
   #hasOwnText = false;
   /** The reason why no exercise can begin at the draft's starting point. */
   #badBeginning: string | undefined;
@@ -106,26 +121,39 @@ export class RaftExerciseDialog extends Part {
   }
 
   #content(basis: Basis) {
-    const { controller, draft, problem, trial } = this;
+    const { controller, values, draft, problem, trial } = this;
     const isReached = (name: GoalName) => this.#isReached(name);
-    const form = fields({ basis, first: this.#first, draft, isReached, onInput: this.#read });
+    const form = fields({
+      beginnings: this.#beginnings,
+      values,
+      draft,
+      isReached,
+      onChange: (change) => this.#change(basis, change),
+    });
     const verdict =
       problem === "" && (doubtOf(basis, draft, this.reached.at(-1)) ?? words.solvable);
     const exercise = {
       text: fileOf(basis, draft),
       title: draft.title,
+      isWaiting: trial?.isRunning ?? false,
+      said: this.said,
+      onSaid: (said: Said) => {
+        this.said = said;
+      },
+      onHandOut: () => this.#noteHandedOut(basis),
       isSaved: this.saved === draft,
       onSaved: () => {
         this.saved = draft;
       },
       onTry: (text: string) => this.#try(text),
     };
-    return html`${keyed(basis, form)}
+    return html`${form}
       <div class="verdict">
         <p role="alert">${problem}</p>
         <div role="status" aria-busy=${trial?.isRunning ?? false}>
           <p>${verdict || nothing}</p>
           ${trialText(trial).map((text) => html`<p>${text}</p>`)}
+          ${problem === "" && !draft.ownSeed ? html`<p>${this.#typing.choice?.outcome === "failed" ? words.shared_after_trial : words.shared}</p>` : nothing}
         </div>
       </div>
       ${problem === "" ? handOut(controller, exercise) : nothing}`;
@@ -145,7 +173,14 @@ export class RaftExerciseDialog extends Part {
     this.#trying = new AbortController();
     const { signal } = this.#trying;
     const report = (trial: Trial) => {
+      if (signal.aborted) {
+        return;
+      }
       this.trial = trial;
+      if (this.#chosenSeed() === undefined && (hasFailed(trial) || !trial.isRunning)) {
+        this.#typing.choice = { run: this.#made, outcome: hasFailed(trial) ? "failed" : "passed" };
+        this.#read(basis);
+      }
     };
     report({ isRunning: true, tried: 0, idle: [], unsolved: [], unlike: [], hasWay: true });
     const way = wayOf(basis, draft, this.reached.at(-1));
@@ -157,6 +192,19 @@ export class RaftExerciseDialog extends Part {
         }
       });
     setTimeout(start, TRIAL_DELAY_MS);
+  }
+
+  /** Returns whether each student gets a cluster of their own, or `undefined` while that is left to the trial. */
+  #chosenSeed(): boolean | undefined {
+    const { values, choice } = this.#typing;
+    const { original, ownSeed } = this.#first;
+    return values.ownSeed ?? (original ? ownSeed : choice && choice.outcome === "passed");
+  }
+
+  #noteHandedOut(basis: Basis): void {
+    this.#typing.noteHandedOut(basis);
+    // A later trial must not make the teacher's file differ from the students' link.
+    this.#typing.choice ??= { run: this.#made, outcome: "untried" };
   }
 
   /** Opens the exercise as a student would see it. */
@@ -196,9 +244,10 @@ export class RaftExerciseDialog extends Part {
     }
     const basis = basisOf(recording, nowUs);
     const isSame =
-      this.basis?.nowUs === basis.nowUs && this.basis.done.length === basis.done.length;
+      this.basis?.nowUs === basis.nowUs &&
+      JSON.stringify(this.basis.done) === JSON.stringify(basis.done);
     if (this.basis && this.#made === controller.run && isSame) {
-      // The dialog is reopened at the same moment of the same run, so keep the teacher's input.
+      // The dialog is reopened at the same moment of the same run, so its results still hold.
       this.#show(this.basis);
       return;
     }
@@ -214,13 +263,24 @@ export class RaftExerciseDialog extends Part {
       this.#look(basis);
     }
     this.#first = this.draft;
-    this.problem = this.#objection();
+    this.#typing = Typing.of(controller, basis, this.#first);
+    const { beginning, ...others } = this.#typing.values;
+    if (beginning && !liesIn(basis, beginning)) {
+      this.#typing.values = others;
+    }
+    this.#beginnings = beginningsOf(basis, this.#first, this.#typing.values.beginning);
+    this.trial = undefined;
     this.basis = basis;
     this.#show(basis);
   };
 
   #show(basis: Basis): void {
-    this.#startTrial(basis);
+    this.said = undefined;
+    if (this.trial?.isRunning) {
+      // Closing the dialog has stopped it.
+      this.trial = undefined;
+    }
+    this.#read(basis);
     const popover = this.renderRoot.querySelector<HTMLElement>("[popover]");
     popover?.showPopover();
     popover?.focus();
@@ -271,37 +331,54 @@ export class RaftExerciseDialog extends Part {
       : (beyondReach(this.draft.goal, replicas) ?? "");
   }
 
+  #change(basis: Basis, change: Partial<Values>): void {
+    const { goal, write } = this.values;
+    // The teacher's text describes this goal, so further actions must not select another.
+    const described = "say" in change && this.#isReached(goal) ? { goal, write } : {};
+    this.#typing.change({ ...described, ...change });
+    this.said = undefined;
+    this.#read(basis);
+  }
+
   /** Reads the fields into the draft, or shows what is wrong with them. */
-  readonly #read = (event: Event) => {
-    const { basis, draft: last } = this;
-    const form = event.currentTarget as HTMLFormElement;
-    if (!basis) {
-      return;
-    }
-    this.#hasOwnText ||= (event.target as HTMLElement).getAttribute("name") === "say";
+  #read(basis: Basis): void {
+    const last = this.draft;
+    const typed = this.#typing.values;
+    const values = { ...valuesOf(this.#first), say: last.say, ...typed };
     try {
-      const { draft, name } = readFields(form, basis, this.#first);
-      const own = this.#hasOwnText || name === "own";
-      this.draft = own ? draft : withGoal(name, draft);
-      if (!own) {
-        (form.elements.namedItem("say") as HTMLTextAreaElement).value = this.draft.say;
-      }
-      const asks = ({ before, fromUs, seconds, goal }: Draft) =>
-        JSON.stringify([before, fromUs, seconds, goal]);
-      if (asks(draft) !== asks(last)) {
-        this.#look(basis);
-      }
-      readLesson(fileOf(basis, this.draft));
-      this.problem = this.#objection();
+      this.problem = numberProblem(typed) ?? this.#apply(basis, values);
     } catch (error) {
-      // Remove the JSON path and the line number, since the teacher sees a field and not the file.
-      this.problem = errorText(error).replace(
-        /^steps\[\d+\]\.(?:task\.)?(?:goal\.)?|\s*\(line .*$/g,
-        "",
-      );
+      this.problem = fieldError(error, values.goal);
     }
-    this.#startTrial(basis);
-  };
+    // Without a solution there is nothing to try, so the choice stays open.
+    const ownSeed = this.#chosenSeed() ?? isSeen(this.reached.at(-1));
+    this.draft = { ...this.draft, ownSeed };
+    this.values = { ...values, say: typed.say ?? this.draft.say, ownSeed };
+    if (!this.trial || !ownSeed || this.problem !== "" || taskOf(this.draft) !== taskOf(last)) {
+      this.#startTrial(basis);
+    }
+  }
+
+  /** Makes the draft from the values. Returns the reason why it is not a usable exercise, or an empty string. */
+  #apply(basis: Basis, values: Values): string {
+    const last = this.draft;
+    const draft = draftWith(values, this.#first);
+    const hasOwnText = this.#hasOwnText || this.#typing.values.say !== undefined;
+    this.draft = hasOwnText || values.goal === "own" ? draft : withGoal(values.goal, draft);
+    if (taskOf(draft) !== taskOf(last)) {
+      this.#look(basis);
+    }
+    const problem = textProblem(this.draft);
+    if (problem === undefined) {
+      readLesson(fileOf(basis, this.draft));
+    }
+    return problem ?? this.#objection();
+  }
+}
+
+/** Describes the parts of a draft on which its simulations depend, for a comparison. */
+function taskOf({ before, fromUs, seconds, goal }: Draft): string {
+  return JSON.stringify([before, fromUs, seconds, goal]);
 }
 
 function isSeen(goal: GoalView | undefined): boolean {

@@ -51,6 +51,11 @@ export interface Trial {
   readonly hasWay: boolean;
 }
 
+/** True if the trial cannot end by showing that every student has a fair task. */
+export function hasFailed({ idle, unsolved, unlike, hasWay }: Trial): boolean {
+  return !hasWay || idle.length + unsolved.length + unlike.length > 0;
+}
+
 /** A move of the teacher, and the leader at that moment. */
 interface Move {
   readonly at_us: number;
