@@ -1,12 +1,11 @@
 // Helpers for the browser benchmarks: a server for a build's www/dist, and the browser that the
 // page's tests use, which is RAFTARIUM_CHROMIUM or else Chromium on the PATH.
 
-import { createServer } from "node:http";
-import { readFile } from "node:fs/promises";
 import { accessSync, constants } from "node:fs";
 import { createRequire } from "node:module";
-import { delimiter, extname, join, normalize, resolve } from "node:path";
+import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { serve as serveFolder } from "../tests/embeds/serve.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const { chromium } = createRequire(join(root, "www/package.json"))("@playwright/test");
@@ -14,37 +13,14 @@ const { chromium } = createRequire(join(root, "www/package.json"))("@playwright/
 /** The folder with this build's site. */
 export const DIST = join(root, "www/dist");
 
-const TYPES = {
-  ".html": "text/html",
-  ".js": "text/javascript",
-  ".mjs": "text/javascript",
-  ".css": "text/css",
-  ".wasm": "application/wasm",
-};
-
 /**
  * Serves a folder on a free port, with cross-origin isolation, which the browser requires for a
  * high-resolution clock.
  */
 export async function serve(folder) {
-  const base = resolve(folder);
-  const server = createServer(async (request, response) => {
-    const { pathname } = new URL(request.url, "http://localhost");
-    const path = join(base, normalize(pathname === "/" ? "/index.html" : pathname));
-    try {
-      const bytes = await readFile(path);
-      response.writeHead(200, {
-        "content-type": TYPES[extname(path)] ?? "application/octet-stream",
-        "cross-origin-opener-policy": "same-origin",
-        "cross-origin-embedder-policy": "require-corp",
-      });
-      response.end(bytes);
-    } catch {
-      response.writeHead(404).end();
-    }
-  });
-  await new Promise((listens) => server.listen(0, "127.0.0.1", listens));
-  return { server, url: `http://127.0.0.1:${server.address().port}/` };
+  const headers = { "cross-origin-opener-policy": "same-origin", "cross-origin-embedder-policy": "require-corp" };
+  const server = await serveFolder(folder, headers, { knowsMjs: true });
+  return { server, url: server.address };
 }
 
 function findChromium() {
