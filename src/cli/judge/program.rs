@@ -137,7 +137,8 @@ fn for_unix(word: &str) -> String {
     if is_plain(word) {
         return word.to_owned();
     }
-    format!("'{}'", word.replace('\'', r"'\''"))
+    let quoted = shlex::Quoter::new().allow_nul(true).quote(word);
+    quoted.expect("only a zero byte is an error").into_owned()
 }
 
 /// Quotes a word for Windows' own PowerShell 5.1. It prefers double quotes, which `cmd` understands too.
