@@ -125,7 +125,7 @@ impl<'a> GitRules<'a> {
         builder
             .case_insensitive(rules.ignores_case)
             .map_err(invalid)?;
-        for line in self.text(file)?.trim_start_matches('\u{feff}').lines() {
+        for line in self.text(file)?.lines() {
             // Git also skips a malformed pattern.
             let _ = builder.add_line(None, line);
         }
@@ -137,7 +137,7 @@ impl<'a> GitRules<'a> {
     fn text(&self, file: &Path) -> Result<String, AdapterError> {
         match self.host.inspect(file) {
             Ok(PathKind::File { .. }) => match self.host.read(file) {
-                Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+                Ok(bytes) => Ok(raftarium_input::decode_lossy(&bytes).into_owned()),
                 Err(error) => Err(AdapterError::unread(file, &error)),
             },
             _ => Ok(String::new()),

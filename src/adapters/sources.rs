@@ -60,6 +60,11 @@ impl NotesFile {
         let Some(read_page) = reader_for(&self.path) else {
             return Ok(None);
         };
+        // On other systems' disks, macOS keeps the attributes of `a.md` in the binary file `._a.md`.
+        let name = self.path.file_name().unwrap_or_default();
+        if name.as_encoded_bytes().starts_with(b"._") {
+            return Ok(None);
+        }
         if let Ok(PathKind::File { bytes }) = host.inspect(&self.path)
             && bytes > PAGE_BYTES_MAX
         {
@@ -73,7 +78,7 @@ impl NotesFile {
         let Some(text) = encoding.decode(&bytes) else {
             return Err(AdapterError::file(
                 &self.path,
-                "this text in UTF-16 is damaged",
+                raftarium_input::NotTextError,
             ));
         };
         let is_sign = |byte: &u8| byte.is_ascii() && !byte.is_ascii_alphanumeric();

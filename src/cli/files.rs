@@ -20,15 +20,6 @@ pub(super) fn open(file: &Path) -> io::Result<Box<dyn Read>> {
     Ok(Box::new(File::open(file)?))
 }
 
-/// Returns bytes in UTF-8 or UTF-16 as text, as far as they can be decoded. That is enough to find their kind.
-pub(super) fn decoded(bytes: &[u8]) -> String {
-    let mut narrow = Vec::new();
-    let _ = raftarium_input::utf_8(bytes).and_then(|mut text| text.read_to_end(&mut narrow));
-    String::from_utf8_lossy(&narrow)
-        .trim_start_matches('\u{feff}')
-        .to_owned()
-}
-
 /// Makes a folder and its parents, unless they exist.
 pub(super) fn make_folder(folder: &Path) -> Result<(), CliError> {
     fs::create_dir_all(folder).map_err(|error| CliError::file(folder, unwritten(&error)))

@@ -9,6 +9,7 @@ use raftarium::entrance::InputKind;
 use raftarium::figure::Table;
 use raftarium::sim::scenario::Shipped;
 use raftarium::story;
+use raftarium_input::{NotTextError, decode_lossy, decode_stream};
 
 use super::judge::quoted;
 use super::{CliError, files, scenarios};
@@ -71,17 +72,14 @@ impl Input {
         bytes.map_err(|error| self.error(files::unread(&error)))
     }
 
-    /// Reads the input as text in UTF-8 or UTF-16. Fails if the text is longer than `bytes_max`.
+    /// Reads the input as text. Fails if the text is invalid, or longer than `bytes_max`.
     pub(super) fn text(&mut self, bytes_max: usize) -> Result<String, CliError> {
-        let bytes = raftarium_input::utf_8(self.reader()).and_then(|text| at_most(text, bytes_max));
+        let bytes = at_most(decode_stream(self.reader()), bytes_max);
         let bytes = bytes.map_err(|error| self.error(files::unread(&error)))?;
         if bytes.len() > bytes_max {
             return Err(self.error(format!("it is too long; at most {bytes_max} bytes")));
         }
-        String::from_utf8(bytes).map_err(|error| {
-            let at = error.utf8_error().valid_up_to() + 1;
-            self.error(format!("this is not UTF-8 text: byte {at} is invalid"))
-        })
+        String::from_utf8(bytes).map_err(|_| self.error(NotTextError))
     }
 
     /// Reads the text of a story or a table, which may be inside a link.
@@ -102,7 +100,7 @@ impl Input {
     }
 
     pub(super) fn kind(&self) -> Option<InputKind> {
-        InputKind::of(&files::decoded(&self.head))
+        InputKind::of(&decode_lossy(&self.head))
     }
 
     pub(super) fn name(&self) -> PathBuf {

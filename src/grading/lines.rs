@@ -1,9 +1,13 @@
 //! Splits a text into lines. A line continues within a quoted cell and within a broken code.
 
+use std::ops::RangeInclusive;
+
 use super::codes::{self, Found};
 use crate::lesson::is_exercise;
 use crate::text::printable::printed;
 
+/// The Braille patterns, of which there is one for each byte. They stand for invalid bytes in a file's name.
+pub(super) const PATTERNS: RangeInclusive<char> = '\u{2800}'..='\u{28ff}';
 /// The characters that can separate the cells of a table, the least ambiguous first.
 pub(super) const SEPARATORS: [char; 3] = ['\t', ';', ','];
 
@@ -176,9 +180,19 @@ pub(super) fn without_markup(text: &str, gap: &str) -> String {
 
 /// Returns the words of a text in lower case.
 pub(super) fn words(text: &str) -> Vec<String> {
-    let parts = text.split(|character: char| !character.is_alphanumeric());
+    let parts = text.split(|character| !is_in_word(character));
     let parts = parts.filter(|part| !part.is_empty());
     parts.map(str::to_lowercase).collect()
+}
+
+/// True for a letter or a digit, even a lost one. Otherwise “René Li” in an older encoding would name Ren Li.
+pub(super) fn is_in_word(character: char) -> bool {
+    character.is_alphanumeric() || is_lost(character)
+}
+
+/// True for a character that replaces invalid bytes.
+pub(super) fn is_lost(character: char) -> bool {
+    character == char::REPLACEMENT_CHARACTER || PATTERNS.contains(&character)
 }
 
 /// True if a text has one of the words in `list`, which spaces separate.

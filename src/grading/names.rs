@@ -84,7 +84,7 @@ pub(super) fn simplified(name: &str) -> String {
             'ı' => simple.push('i'),
             'ł' => simple.push('l'),
             'ø' | 'œ' => simple.push('o'),
-            _ if character.is_alphanumeric() => simple.push(character),
+            _ if lines::is_in_word(character) => simple.push(character),
             _ => {}
         }
     }
@@ -132,7 +132,7 @@ pub(super) struct Phrase {
 pub(super) fn phrases(text: &str, template: &BTreeSet<String>) -> Vec<Phrase> {
     let text = composed(text).to_lowercase();
     let mut words: Vec<Range<usize>> = Vec::new();
-    for (at, letter) in text.match_indices(char::is_alphanumeric) {
+    for (at, letter) in text.match_indices(lines::is_in_word) {
         let is_full = words.len() == TEXT_WORDS_MAX;
         match words.last_mut() {
             Some(word) if word.end == at => word.end += letter.len(),

@@ -27,6 +27,8 @@ pub(super) struct Calls<'a> {
     pub(super) all: Vec<Call<'a>>,
     pub(super) nemesis: Vec<Event<'a>>,
     pub(super) has_times: bool,
+    /// True if an invalid byte may have changed an operation.
+    may_be_garbled: bool,
     history: Result<History, HistoryError>,
     notes: Vec<String>,
 }
@@ -45,6 +47,7 @@ impl<'a> Calls<'a> {
         if read.calls.is_empty() && !(read.history.is_err() && has_call(&file.body)) {
             return None;
         }
+        let may_be_garbled = may_be_garbled(&file.body, &read);
         let mut notes = Vec::from_iter(
             read.unread
                 .map(|error| format!("The rest of the history is left out: {error}.")),
@@ -70,6 +73,7 @@ impl<'a> Calls<'a> {
             all: all.collect(),
             nemesis: read.nemesis,
             has_times: read.has_times,
+            may_be_garbled,
             history: read.history,
             notes,
         };
@@ -110,6 +114,9 @@ impl<'a> Calls<'a> {
     /// Adds the operations to the draft for judging. If any operation is not one of a key-value store, all
     /// operations are only listed, and the run is undecided.
     pub(super) fn add_to(self, draft: &mut Draft) -> Result<(), ImportError> {
+        if self.may_be_garbled {
+            self.file.check_encoding()?;
+        }
         self.add_errors(draft);
         for note in &self.notes {
             draft.note(note);
@@ -240,4 +247,21 @@ fn has_call(text: &str) -> bool {
     text.trim_start()
         .starts_with(['{', '[', '(', '#', ';', '/'])
         && fields::maps(text).any(is_call)
+}
+
+/// True if a history has the signs of invalid text. A last line that is cut off does not count, and neither do the
+/// other lines of Jepsen's log.
+fn may_be_garbled(text: &str, read: &Transcript) -> bool {
+    let has_signs = |text: &str| text.contains([char::REPLACEMENT_CHARACTER, '\0']);
+    if text.contains(Transcript::BEGINNING) {
+        let calls = read.calls.iter();
+        let mut events = calls
+            .flat_map(|call| [Some(call.called), call.ended])
+            .flatten();
+        return events.any(|event| has_signs(event.value));
+    }
+    match text.trim_end().rsplit_once('\n') {
+        Some((complete, _)) if read.is_cut_off => has_signs(complete),
+        _ => has_signs(text),
+    }
 }

@@ -1,10 +1,9 @@
 //! Decodes files, as users save them, into plain text.
 
 use std::borrow::Cow;
-use std::io::Read as _;
 
 pub(super) use raftarium_input::Parsed;
-use raftarium_input::{FileKind, is_utf_16, packed_format, utf_8};
+use raftarium_input::{FileKind, NotTextError, decode, decode_lossy, packed_format};
 use raftarium_judge::{cut, without_colours};
 
 use super::{File, ImportError, go_json};
@@ -79,22 +78,24 @@ impl<'a> Text<'a> {
             return Some(self.error(format!("this is packed as {format}; unpack it first")));
         }
         let is_binary = self.body.is_empty() && self.bytes.len() > 3;
-        is_binary.then(|| self.error("this is no text in UTF-8 or UTF-16. Of binary files, only the net-journal of Maelstrom is read"))
+        (is_binary || self.body.contains('\0')).then(|| self.error(NotTextError.to_string()))
+    }
+
+    /// Fails if the file has invalid bytes. A log may have some, but in a history they could make two keys equal.
+    pub(super) fn check_encoding(&self) -> Result<(), ImportError> {
+        decode(self.bytes).map_err(|error| self.error(error.to_string()))?;
+        Ok(())
     }
 
     /// Converts a history to JSON, if it is a table, was printed by Python, or is inside an object.
     pub(super) fn convert_history(&mut self) -> Result<(), ImportError> {
-        // Spreadsheets write Latin-1 too. Unlike a replacement character, it keeps different texts different.
-        let is_latin_1 = self.body.contains(char::REPLACEMENT_CHARACTER)
-            && !is_utf_16(self.bytes)
-            && str::from_utf8(self.bytes).is_err();
-        let mut json = raftarium_history::to_json(&self.body);
-        if is_latin_1 && matches!(json, Ok(Some(_))) {
-            let text: String = self.bytes.iter().copied().map(char::from).collect();
-            json = raftarium_history::to_json(&text.replace("\r\n", "\n").replace('\r', "\n"));
-        }
-        if let Some(json) = json.map_err(|error| self.error(error.to_string()))? {
-            self.body = json.into();
+        match raftarium_history::to_json(&self.body) {
+            Ok(Some(json)) => self.body = json.into(),
+            Ok(None) => {}
+            Err(error) => {
+                self.check_encoding()?;
+                return Err(self.error(error.to_string()));
+            }
         }
         Ok(())
     }
@@ -149,20 +150,14 @@ fn unwrapped(columns: &str) -> String {
     text
 }
 
+/// Returns the text of a file, or nothing if the file is binary. A killed process may have cut a character in two.
 fn decoded(bytes: &[u8]) -> Cow<'_, str> {
-    if is_utf_16(bytes) {
-        let mut text = Vec::new();
-        // If the file is cut off within a character, the text before that character is still used.
-        let _ = utf_8(bytes).and_then(|mut it| it.read_to_end(&mut text));
-        return String::from_utf8_lossy(&text).into_owned().into();
-    }
-    let start = &bytes[..bytes.len().min(1024)];
-    if packed_format(bytes).is_some()
-        || start.iter().filter(|&&byte| byte < 7).count() * 50 > start.len()
-    {
+    let head = &bytes[..bytes.len().min(1024)];
+    let controls = decode_lossy(head).bytes().filter(|&byte| byte < 7).count();
+    if packed_format(bytes).is_some() || controls * 50 > head.len() {
         return "".into();
     }
-    String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
+    decode_lossy(bytes)
 }
 
 /// Returns at most the first `bytes` bytes of a text, without splitting a character.

@@ -28,6 +28,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let Some(text) = texts.iter().find(is_trace) else {
         return Ok(None);
     };
+    text.check_encoding()?;
     let mut trace = Trace {
         draft: Draft::new(Form::Trace, [text]),
         in_flight: BTreeMap::new(),

@@ -21,7 +21,7 @@ pub enum FileKind {
 impl FileKind {
     /// Returns the kind of a file, from its text or from the beginning of its text.
     pub fn of(text: &str) -> Self {
-        let text = text.trim_start_matches('\u{feff}').trim_start();
+        let text = text.trim_start();
         let head = &text[..text.floor_char_boundary(HEAD_BYTES)];
         if has_field(text, "\"judged_run\"") {
             Self::Report
@@ -151,7 +151,7 @@ mod tests {
             FileKind::Document,
             &[
                 "{}",
-                "\u{feff} // A comment.\n/* { */ {\"replicas\": 3,}\n/*\n{\"replicas\": 5} */",
+                " // A comment.\n/* { */ {\"replicas\": 3,}\n/*\n{\"replicas\": 5} */",
                 r#"{"story": "é \" }\n{ [{\"start\": 1, \"end\": 2}] \\"}"#,
                 r#"{"events": [{"type": "kill_leader", "time": 8}], "start": 1, "end": 2}"#,
                 r#"{"story": "judged_run"}"#,

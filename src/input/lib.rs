@@ -7,7 +7,7 @@
 //! |---|---|
 //! | A file's name does not say whether it is a scenario, a log or a report | [`FileKind::of`] decides that from its text, for the page and for the importers |
 //! | Browsers and mail programs change the addresses of links | [`link`] finds the fragment |
-//! | PowerShell's `>` and Notepad's “Unicode” write UTF-16 | [`utf_8`] converts a stream while it is read |
+//! | PowerShell's `>` and Notepad's “Unicode” write UTF-16 | [`decode()`] follows the byte order mark, and refuses all other encodings |
 //! | People pass on archives and compressed files | [`packed_format`] names their format |
 //! | People put comments and trailing commas into JSON | [`by_hand()`] replaces them with spaces, so an error keeps its line and column |
 //! | Histories and logs write dates and times in many ways | [`time`] finds them |
@@ -18,17 +18,17 @@
 #![forbid(unsafe_code)]
 
 mod by_hand;
+mod decode;
 mod kind;
 pub mod link;
 mod packed;
 pub mod plain;
 pub mod time;
-mod utf_16;
 
 pub use by_hand::{by_hand, comment};
+pub use decode::{NotTextError, decode, decode_lossy, decode_stream};
 pub use kind::FileKind;
 pub use packed::packed_format;
-pub use utf_16::{is_utf_16, utf_8};
 
 /// A value that was parsed from a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -24,7 +24,7 @@ impl PageEncoding {
         }
     }
 
-    /// Returns the text, unless it is damaged UTF-16.
+    /// Returns the text, unless it is damaged UTF-16 or has a zero byte.
     pub(crate) fn decode(self, bytes: &[u8]) -> Option<String> {
         let encoding: &Encoding = match self {
             Self::Utf8 => UTF_8,
@@ -33,7 +33,7 @@ impl PageEncoding {
             Self::Unknown => WINDOWS_1252,
         };
         let text = encoding.decode_without_bom_handling_and_without_replacement(bytes)?;
-        Some(text.into_owned())
+        (!text.contains('\0')).then(|| text.into_owned())
     }
 
     /// Prepares new markup for the page. If the encoding is unknown, only ASCII is safe, so `é` becomes `&#233;`.

@@ -3,11 +3,11 @@
 
 use raftarium::entrance::InputKind;
 use raftarium::export::ExportFormat;
+use raftarium_input::decode_lossy;
 use serde_json::Value;
 use xxhash_rust::xxh64::xxh64;
 
 use super::{Existing, Refusal};
-use crate::cli::files;
 
 /// The beginning of the element that holds a report's run, up to the number of its edition.
 const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
@@ -54,7 +54,7 @@ impl Format {
 
     /// True if a file with these bytes has this format.
     pub(in crate::cli) fn describes(self, bytes: &[u8]) -> bool {
-        let text = files::decoded(bytes);
+        let text = decode_lossy(bytes);
         let json = || text.parse::<Value>().unwrap_or_default();
         match self {
             Self::Svg | Self::Export(ExportFormat::Tla) => self.is_unedited(&text),

@@ -1,5 +1,6 @@
 //! Reads all files as one class: decides which are tables, lists or students' own files, and matches their entries.
 
+mod garbled;
 mod sheets;
 mod source;
 
@@ -27,7 +28,7 @@ pub(super) struct Class {
     pub(super) matched: Matched,
     /// The lines that were taken for titles and headings.
     pub(super) headings: Vec<String>,
-    /// The warnings about unused files and sheets, and about encodings.
+    /// The warnings about unused files and sheets.
     file_warnings: Vec<String>,
 }
 
@@ -70,6 +71,7 @@ impl Class {
             cause.is_none()
         });
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
+        garbled::refuse_lists(documents, &files, &matcher)?;
         class.keep_positions_from_forms(options);
         class.check_columns(options)?;
         let (matcher, mut submissions) = class.match_tables(exercise, &evidence, &paths);
@@ -333,7 +335,6 @@ impl Class {
                     ..entry
                 }));
                 self.headings.extend(list.headings);
-                self.file_warnings.extend(document.encoding_warning());
             }
         }
         (entries, files)
@@ -341,7 +342,6 @@ impl Class {
 
     /// Adds a table. One with the same headings as an earlier table continues that table.
     fn add_table(&mut self, document: &Document, mut table: Table, options: &GradingOptions) {
-        self.file_warnings.extend(document.encoding_warning());
         for (index, row) in table.rows.iter_mut().enumerate() {
             row.path = printed(&document.path);
             let is_plain_heading = table.heading == Some(index) && row.heading_cells() > 1;

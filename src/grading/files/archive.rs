@@ -1,15 +1,16 @@
 //! Lists the files of a zip archive.
 
+use std::collections::BTreeMap;
+
+use raftarium_input::decode_lossy;
 use rawzip::{CompressionMethod, ZipArchive};
 
-use super::encoding::{Encoding, OF_FILE_NAMES};
+use crate::grading::lines::PATTERNS;
 
 /// The contents of a zip archive.
 pub(super) struct Archive<'a> {
     /// The files, in the order of their names.
     pub(super) members: Vec<Member<'a>>,
-    /// The guessed encoding of the names with examples, unless all names are in UTF-8.
-    pub(super) guess: Option<String>,
 }
 
 /// A file in a zip archive.
@@ -29,14 +30,7 @@ impl<'a> Archive<'a> {
     /// Returns `None` if the archive is damaged or empty.
     pub(super) fn read(bytes: &'a [u8]) -> Option<Self> {
         let archive = ZipArchive::from_slice(bytes).ok()?;
-        // One name is too short to show its encoding, so the guess is made from all of them.
-        let (mut entries, mut names) = (archive.entries(), Vec::new());
-        while let Some(entry) = entries.next_entry().ok()? {
-            if str::from_utf8(entry.file_path().as_bytes()).is_err() {
-                names.extend(entry.file_path().as_bytes().iter().chain(b"\n"));
-            }
-        }
-        let encoding = (!names.is_empty()).then(|| Encoding::guess(&names, &OF_FILE_NAMES));
+        let names = Names::of(&archive)?;
         let (mut entries, mut members) = (archive.entries(), Vec::new());
         while let Some(entry) = entries.next_entry().ok()? {
             if entry.is_dir() {
@@ -46,13 +40,8 @@ impl<'a> Archive<'a> {
                 .get_entry(entry.wayfinder())
                 .ok()?
                 .compressed_data_range();
-            let path = entry.file_path();
-            let name = match str::from_utf8(path.as_bytes()) {
-                Ok(name) => name.to_owned(),
-                Err(_) => encoding?.decode(path.as_bytes()),
-            };
             members.push(Member {
-                name: name.replace('\\', "/"),
+                name: names.path(entry.file_path().as_bytes()),
                 method: entry.compression_method(),
                 packed: bytes.get(usize::try_from(start).ok()?..usize::try_from(end).ok()?)?,
                 size: usize::try_from(entry.uncompressed_size_hint()).unwrap_or(usize::MAX),
@@ -60,8 +49,7 @@ impl<'a> Archive<'a> {
         }
 
         members.sort_by(|one, other| one.name.cmp(&other.name));
-        let guess = encoding.map(|encoding| encoding.with_examples(&encoding.decode(&names)));
-        (!members.is_empty()).then_some(Self { members, guess })
+        (!members.is_empty()).then_some(Self { members })
     }
 
     pub(super) fn find(&self, name: &str) -> Option<&Member<'a>> {
@@ -69,4 +57,43 @@ impl<'a> Archive<'a> {
             .iter()
             .find(|member| member.name.eq_ignore_ascii_case(name))
     }
+}
+
+/// The names of an archive's files and folders, by their decoded text. It has `None` if several have that text.
+struct Names(BTreeMap<String, Option<Vec<u8>>>);
+
+impl Names {
+    fn of(archive: &rawzip::ZipSliceArchive<&[u8]>) -> Option<Self> {
+        let mut names = BTreeMap::new();
+        let mut entries = archive.entries();
+        while let Some(entry) = entries.next_entry().ok()? {
+            for name in parts(entry.file_path().as_bytes()) {
+                let text = decode_lossy(name).into_owned();
+                let only = names.entry(text).or_insert_with(|| Some(name.to_vec()));
+                only.take_if(|other| other != name);
+            }
+        }
+        Some(Self(names))
+    }
+
+    /// Decodes a path. Windows writes it in an older encoding, so two students' folders may get the same text. Then a
+    /// pattern stands for each byte beyond ASCII. Unlike a count, it stays the same when a later archive has more files.
+    fn path(&self, bytes: &[u8]) -> String {
+        let spelled = |&byte: &u8| match PATTERNS.clone().nth(byte.into()) {
+            Some(pattern) if !byte.is_ascii() => pattern,
+            _ => char::from(byte),
+        };
+        let names = parts(bytes).map(|name| {
+            let text = decode_lossy(name);
+            match self.0.get(&*text) {
+                Some(None) => name.iter().map(spelled).collect(),
+                _ => text.into_owned(),
+            }
+        });
+        names.collect::<Vec<_>>().join("/")
+    }
+}
+
+fn parts(path: &[u8]) -> impl Iterator<Item = &[u8]> {
+    path.split(|byte| b"/\\".contains(byte))
 }

@@ -4,7 +4,6 @@
 
 mod archive;
 mod cells;
-mod encoding;
 mod office;
 mod xlsx;
 mod xml;
@@ -13,10 +12,10 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use raftarium_input::{NotTextError, decode, decode_lossy};
 use rawzip::CompressionMethod;
 
 use self::archive::{Archive, Member, is_archive};
-use self::encoding::{Encoding, decode};
 use self::xlsx::Worksheet;
 use super::codes;
 use super::lines::{self, LINE_BYTES_MAX, SEPARATORS};
@@ -41,6 +40,8 @@ const CELLS_MAX: usize = 1_000_000;
 const SHEETS_MAX: usize = 250;
 /// The maximum number of cells in a row. The last cell holds the rest of a longer row.
 pub(super) const COLUMNS_MAX: usize = 2_000;
+/// The maximum number of control characters in the first 1,024 bytes of a text. A file with more is binary.
+const CONTROLS_MAX: usize = 8;
 /// The maximum number of different codes in one student's file.
 pub(super) const FILE_CODES_MAX: usize = 100;
 
@@ -49,6 +50,8 @@ pub(super) const FILE_CODES_MAX: usize = 100;
 pub(super) enum Unread {
     #[error("it is not text; pictures and PDF files are not read")]
     NoText,
+    #[error("{NotTextError}")]
+    NotUtf8,
     #[error("it is damaged, empty or protected by a password")]
     Damaged,
     #[error("this kind of spreadsheet can't be read; save it as xlsx or CSV")]
@@ -94,12 +97,15 @@ pub(super) fn normalised(path: &str) -> String {
 
 /// Returns the text of a file, unless it is an archive, an office file or other binary data.
 pub(super) fn plain_text(bytes: &[u8]) -> Option<String> {
-    let (text, _) = decode(bytes).filter(|_| !is_archive(bytes))?;
-    Some(text)
+    let text = decode_lossy(bytes);
+    let controls = text.bytes().take(1024).filter(|byte| *byte < b'\t').count();
+    let is_binary = is_archive(bytes) || text.starts_with("%PDF") || controls > CONTROLS_MAX;
+    (!is_binary).then(|| text.into_owned())
 }
 
 /// A file after decoding, or a sheet of a workbook.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are separate facts")]
 pub(super) struct Document {
     /// The path, with `/` between its parts. An archive counts as a folder.
     pub(super) path: String,
@@ -114,8 +120,8 @@ pub(super) struct Document {
     pub(super) is_table: bool,
     /// The name of the sheet, if its workbook has several.
     pub(super) sheet: Option<String>,
-    /// The encoding, if it was guessed.
-    encoding: Option<Encoding>,
+    /// True if the file is not valid text, so that letters may be lost. Codes are ASCII, and stay intact.
+    pub(super) is_garbled: bool,
 }
 
 impl Document {
@@ -126,21 +132,11 @@ impl Document {
             None => format!("“{}”", self.path),
         })
     }
-
-    /// Returns the warning for a document from which names are taken, if its encoding was guessed.
-    pub(super) fn encoding_warning(&self) -> Option<String> {
-        Some(format!(
-            "{} is not in UTF-8. Its encoding seems to be {}. If a name looks wrong, save the file as xlsx or “CSV UTF-8”.",
-            self.title(),
-            printed(&self.encoding?.with_examples(&self.text))
-        ))
-    }
 }
 
 /// The kinds of files that can be read, except for archives.
 enum Content {
-    /// A text file, and its encoding if that was guessed.
-    Text(String, Option<Encoding>),
+    Text(String),
     /// The text of a word processor's document.
     Prose(String),
     Sheets(Vec<Worksheet>),
@@ -150,7 +146,7 @@ enum Content {
 #[derive(Debug, Default)]
 pub(super) struct Documents {
     pub(super) list: Vec<Document>,
-    /// The warnings about sheets and archives.
+    /// The warnings about sheets.
     warnings: Vec<String>,
     /// The paths of the hidden files and folders, by their names.
     hidden: BTreeMap<String, Vec<String>>,
@@ -175,7 +171,7 @@ impl Documents {
         self.add_nested(&path, fits.map(|()| bytes), in_folder, 0)
     }
 
-    /// Names everything that was left out, and the archives whose encodings were guessed.
+    /// Names everything that was left out.
     pub(super) fn warnings(&self) -> Vec<String> {
         let hidden = self.hidden.iter().map(|(name, paths)| match &paths[..] {
             [path] => format!("“{path}” was not used: it is hidden."),
@@ -250,9 +246,15 @@ impl Documents {
                 document.is_table = false;
                 Ok(text)
             }
-            Ok(Content::Text(text, encoding)) => {
-                (document.is_plain_utf_8, document.encoding) =
-                    (Ok(text.as_bytes()) == bytes, encoding);
+            Ok(Content::Text(text)) => {
+                document.is_plain_utf_8 = Ok(text.as_bytes()) == bytes;
+                document.is_garbled = bytes.is_ok_and(|bytes| decode(bytes).is_err());
+                // A table with one code may be a student's, which only the other files can show.
+                let is_teachers =
+                    document.is_table && !in_folder && codes::starts(&text).take(2).count() != 1;
+                if document.is_garbled && is_teachers {
+                    return Err(NotTextError.to_string());
+                }
                 Ok(text)
             }
             // Only the name shows which advice fits a format that we don't know.
@@ -316,9 +318,6 @@ impl Documents {
     }
 
     fn add_archive(&mut self, path: &str, archive: &Archive, depth: usize) -> Result<(), String> {
-        self.warnings.extend(archive.guess.iter().map(|guess| format!(
-            "The file names in “{path}” are not in UTF-8. Their encoding seems to be {guess}. If a name looks wrong, unpack the archive first."
-        )));
         let folder = without_extension(path);
         for member in &archive.members {
             let bytes = self.unpack(member);
@@ -336,7 +335,7 @@ impl Documents {
     /// Returns the text of one file in an archive.
     fn part(&mut self, archive: &Archive, name: &str) -> Result<String, Unread> {
         let bytes = self.unpack(archive.find(name).ok_or(Unread::Damaged)?)?;
-        decode(&bytes).map(|(text, _)| text).ok_or(Unread::NoText)
+        plain_text(&bytes).ok_or(Unread::NoText)
     }
 
     fn unpack<'a>(&mut self, member: &Member<'a>) -> Result<Cow<'a, [u8]>, Unread> {
@@ -373,12 +372,18 @@ impl Documents {
 fn plain_content(path: &str, bytes: &[u8]) -> Result<Content, Unread> {
     // Office puts a file with a password into its older container, under this name in UTF-16.
     const ENCRYPTED: &[u8] = b"E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e\0";
-    if bytes.starts_with(b"\xd0\xcf\x11\xe0")
-        && bytes.windows(ENCRYPTED.len()).any(|name| name == ENCRYPTED)
-    {
+    let is_old_office = bytes.starts_with(b"\xd0\xcf\x11\xe0");
+    if is_old_office && bytes.windows(ENCRYPTED.len()).any(|name| name == ENCRYPTED) {
         return Err(Unread::Damaged);
     }
-    let (text, encoding) = decode(bytes).ok_or(Unread::NoText)?;
+    let Some(text) = plain_text(bytes) else {
+        let is_meant_as_text = ["csv", "tsv", "txt"].contains(&&*extension(path)) && !is_old_office;
+        return Err(if is_meant_as_text {
+            Unread::NotUtf8
+        } else {
+            Unread::NoText
+        });
+    };
     // Some systems export a table in HTML or XML under a spreadsheet's name. Its lines are not its rows.
     if is_table(path)
         && text.trim_start().starts_with('<')
@@ -386,7 +391,7 @@ fn plain_content(path: &str, bytes: &[u8]) -> Result<Content, Unread> {
     {
         return Err(Unread::Spreadsheet);
     }
-    Ok(Content::Text(text, encoding))
+    Ok(Content::Text(text))
 }
 
 /// Returns a text that can be split into lines and cells in little memory. A larger text is reduced to its codes,

@@ -9,6 +9,8 @@ use super::roster::{Doubt, Match};
 use super::{Matched, Matcher, Student};
 use crate::grading::GradingOptions;
 use crate::grading::entry::Entry;
+use crate::grading::files::without_extension;
+use crate::grading::lines::is_lost;
 use crate::grading::points::Points;
 use crate::sim::scenario::ScenarioError;
 use crate::text::printable::printed;
@@ -32,12 +34,7 @@ impl Answers {
     pub(in crate::grading) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
         let invalid = |reason: String| ScenarioError::new("answers", printed(&reason));
         let strict = by_hand(text);
-        let file = serde_json::from_str(
-            strict
-                .as_deref()
-                .unwrap_or(text)
-                .trim_start_matches('\u{feff}'),
-        );
+        let file = serde_json::from_str(strict.as_deref().unwrap_or(text));
         let file: Value = file.map_err(|error| invalid(error.to_string()))?;
         let is_known = |(field, value): (&String, &Value)| match &**field {
             "exercise" => value.is_string(),
@@ -128,14 +125,25 @@ impl Matcher {
             .flat_map(|path| path.match_indices('/').map(|(at, _)| &path[..=at]));
         let above = Vec::from_iter(above.collect::<BTreeSet<&str>>());
         let keys: Vec<&str> = paths.iter().map(String::as_str).collect();
+        // An answer takes no respelled name that another answer fits too.
+        let respelled = |wanted: &str, keys: &[&str]| {
+            let position = position_of_respelled(wanted, keys)?;
+            let others = answers.owners.iter().map(|(other, _)| other);
+            let fitting = others.filter(|other| {
+                let name = [keys[position].trim_end_matches('/')];
+                position_of_respelled(other.trim_end_matches('/'), &name).is_some()
+            });
+            (fitting.count() == 1).then_some(position)
+        };
         for (key, owners) in &answers.owners {
-            if let Some(position) = position_of(key, &keys) {
+            if let Some(position) = position_of(key, &keys).or_else(|| respelled(key, &keys)) {
                 submissions[position].key.clone_from(key);
                 (answered[position], folders[position]) = (Some(&**owners), None);
                 continue;
             }
             // A file that the rule matches was not in the question, but has been added since.
-            let folder = position_of(&format!("{}/", key.trim_end_matches('/')), &above);
+            let folder = format!("{}/", key.trim_end_matches('/'));
+            let folder = position_of(&folder, &above).or_else(|| respelled(&folder, &above));
             let is_meant = |file: &usize| {
                 found[*file].is_err()
                     && folder.is_some_and(|folder| keys[*file].starts_with(above[folder]))
@@ -225,7 +233,13 @@ impl Matcher {
                 .roster
                 .find(&Entry::named(key))
                 .ok()
-                .map(|found| found.students[0]),
+                .map(|found| found.students[0])
+                .or_else(|| {
+                    let own_keys: Vec<&str> =
+                        students.iter().map(|student| &*student.key).collect();
+                    position_of_respelled(key, &own_keys)
+                        .or_else(|| owners[position_of_respelled(key, &keys)?])
+                }),
         };
         if found.is_none() {
             self.matched.unused.push(key.to_owned());
@@ -246,6 +260,27 @@ fn position_of(wanted: &str, keys: &[&str]) -> Option<usize> {
             (0..keys.len()).filter(|at| ends_in(keys[*at], wanted) || ends_in(wanted, keys[*at]));
         fitting.next().filter(|_| fitting.next().is_none())
     })
+}
+
+/// Returns the position of the only key that fits an answer if the characters beyond ASCII are ignored. The answer may
+/// be from a time when the file had another encoding, or was decoded in another way.
+fn position_of_respelled(wanted: &str, keys: &[&str]) -> Option<usize> {
+    let fits = |key: &str| {
+        let mut names = key.rsplit('/').zip(wanted.rsplit('/'));
+        names.all(|(name, other)| name == other || is_respelled(name, other))
+    };
+    let mut fitting = (0..keys.len()).filter(|at| fits(keys[*at]));
+    fitting.next().filter(|_| fitting.next().is_none())
+}
+
+fn is_respelled(one: &str, other: &str) -> bool {
+    let ascii = |name: &str| name.replace(|letter: char| !letter.is_ascii(), "");
+    // Two intact names without a Latin letter or a digit, such as 王芳 and 李涵, have nothing in common.
+    let has_evidence = without_extension(one)
+        .contains(|letter: char| letter.is_ascii_alphanumeric())
+        || one.contains(is_lost)
+        || other.contains(is_lost);
+    !one.is_ascii() && !other.is_ascii() && has_evidence && ascii(one) == ascii(other)
 }
 
 fn plain(value: &Value) -> Option<String> {

@@ -26,7 +26,7 @@ use std::io::{self, Read};
 use datum::{Datum, Fields};
 use event::Reader;
 pub use layout::to_json;
-use raftarium_input::{by_hand, plain};
+use raftarium_input::{NotTextError, by_hand, plain};
 pub use rows::Rows;
 use text::Text;
 pub use transcript::{Event, Exchange, ReadOptions, Transcript};
@@ -154,12 +154,15 @@ fn check_limits(events: usize, held_bytes: usize) -> Result<(), ReadError> {
     Err(ReadError::of_event(cause))
 }
 
+/// Returns the text of one event, or an error at its first invalid byte.
+fn utf_8(event: &[u8]) -> Result<&str, ReadError> {
+    str::from_utf8(event)
+        .map_err(|error| ReadError::at(error.valid_up_to(), NotTextError.to_string()))
+}
+
 /// Splits the text of one event, a JSON object or an EDN map, into fields, and passes them to `take`.
 fn take_map(place: Place, bytes: &[u8], take: Take) -> Result<(), ReadError> {
-    let text = str::from_utf8(bytes).map_err(|error| {
-        let cause = "is not UTF-8; save the file as UTF-8";
-        ReadError::at(error.valid_up_to(), cause)
-    })?;
+    let text = utf_8(bytes)?;
     if !text.starts_with('{') {
         let cause = "an event must be a JSON object or an EDN map";
         return Err(ReadError::of_event(cause));

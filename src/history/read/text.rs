@@ -2,10 +2,10 @@
 
 use std::io::{self, Read};
 
-#[cfg(feature = "edn")]
-use super::lines;
 use super::scan::{Found, Syntax, Token};
 use super::{Form, HistoryError, Place, ReadError, Rows, Take, take_map};
+#[cfg(feature = "edn")]
+use super::{lines, utf_8};
 use crate::History;
 
 /// A text that is being read.
@@ -51,12 +51,7 @@ impl<R: Read> Text<R> {
 
     /// Detects the format of the events, and advances to the first event.
     pub(super) fn begin(&mut self) -> Result<(), HistoryError> {
-        const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
         self.fill()?;
-        if self.bytes.starts_with(BYTE_ORDER_MARK) {
-            self.from = BYTE_ORDER_MARK.len();
-            self.place.offset = self.from;
-        }
         #[cfg(feature = "edn")]
         if self.has_lines()? {
             self.place.form = Form::Line;
@@ -182,6 +177,10 @@ impl<R: Read> Text<R> {
             };
             let line = String::from_utf8_lossy(&self.rest()[..end]).into_owned();
             if let Some(written) = lines::written(&line) {
+                // The other lines of a log may have any bytes.
+                if let Err(error) = utf_8(&self.rest()[..end]) {
+                    return Err(self.malformed(error));
+                }
                 take(self.place, &written).map_err(|error| self.malformed(error))?;
                 self.pass_event(0);
             }

@@ -22,6 +22,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     }
     let mut rows = Rows::default();
     for file in &files {
+        file.check_encoding()?;
         rows.read(&file.name, &file.body)
             .map_err(|error| match error {
                 HistoryError::Malformed { line, fault, .. } => {

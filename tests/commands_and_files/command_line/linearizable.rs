@@ -392,7 +392,7 @@ fn what_is_no_history_is_refused_with_its_line() {
     let text = [INVOKE.as_bytes(), b"\n\xff\n"].concat();
     let error = History::from_text(&text[..]).expect_err("it is no UTF-8");
     assert!(
-        error.to_string().starts_with("line 2: is not UTF-8"),
+        error.to_string().starts_with("line 2: this is not UTF-8"),
         "{error}"
     );
 }

@@ -2,6 +2,7 @@
 
 #[cfg(unix)]
 mod advice;
+mod encodings;
 mod figure;
 mod files;
 mod flags;

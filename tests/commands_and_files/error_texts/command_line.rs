@@ -22,9 +22,9 @@ fn a_file_that_is_none_of_ours_is_told_of_in_plain_words() {
         (
             "words-binary.json",
             b"\x7fELF\x02\x01\xff\xfe",
-            "byte 7 is invalid",
+            "this is not UTF-8 text",
         ),
-        ("words-zeros.json", b"\0\0\0\0", "this is not JSON"),
+        ("words-zeros.json", b"\0\0\0\0", "this is not UTF-8 text"),
         (
             "words-html.json",
             b"\n<html><body>404</body></html>",

@@ -138,7 +138,7 @@ fn names_and_numbers_are_found_in_other_languages_and_formats() {
         "ms-forms.xlsx",
         "form-french.csv",
         "moodle-quiz-french.csv",
-        "mac-roman.csv",
+        "excel-german.csv",
     ] {
         let sheet = sample(name);
         assert_eq!(
@@ -153,7 +153,7 @@ fn names_and_numbers_are_found_in_other_languages_and_formats() {
         );
     }
     assert!(
-        sample("mac-roman.csv")
+        sample("excel-german.csv")
             .gradebook()
             .contains(";Vollständiger Name;")
     );

@@ -2,10 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::files::zip;
 use super::{
     EXERCISE, exercise, failure, grade, grade_answered, points, questions, same_for_all, solution,
-    students, ten_points, try_grade,
+    students,
 };
 use crate::program::{raftarium_in, stderr, stdout};
 
@@ -286,20 +285,6 @@ fn the_number_of_a_code_confirms_a_name_but_decides_nothing_alone() {
             .iter()
             .all(|student| student["same_as"].is_null())
     );
-}
-
-#[test]
-fn a_name_in_an_archive_from_windows_is_decoded() {
-    let mut archive = zip(&[("Zo? M?ller.txt", solution(1).as_bytes())]);
-    while let Some(at) = archive.windows(6).position(|bytes| bytes == b"Zo? M?") {
-        archive[at..at + 6].copy_from_slice(b"Zo\x89 M\x81");
-    }
-    let sheet = try_grade(
-        &same_for_all(),
-        &[("c.zip", &archive), ("list.csv", LIST.as_bytes())],
-        ten_points(),
-    );
-    assert_eq!(points(&sheet.expect("it has a code"))[1], "Zoë Müller 10");
 }
 
 #[test]

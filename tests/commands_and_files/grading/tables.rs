@@ -151,9 +151,9 @@ fn the_samples_of_moodle_canvas_and_excel_are_read() {
 
     assert!(graded("canvas-quiz.csv", &[]).ends_with("\n3 of 3 solved it\n"));
     assert!(graded("canvas-quiz.csv", &["--csv"]).starts_with("\u{feff}name,id,sis_id,"));
-    assert!(graded("windows-1252.csv", &["--csv"]).contains(",Šárka StudentAh,"));
+    assert!(graded("excel-semicolons.csv", &["--csv"]).contains(",Šárka StudentAh,"));
     assert!(
-        graded("windows-1252.csv", &["--points", "10", "--csv"])
+        graded("excel-semicolons.csv", &["--points", "10", "--csv"])
             .contains(";Šárka StudentAh;7100259;")
     );
 }

@@ -25,8 +25,7 @@ impl Source {
                 && !is_ignored
                 && path.is_file()
             {
-                let text = String::from_utf8_lossy(&fs::read(&path)?).into_owned();
-                let text = text.trim_start_matches('\u{feff}').to_owned();
+                let text = raftarium_input::decode_lossy(&fs::read(&path)?).into_owned();
                 sources.push(Self { path, text });
             }
         }

@@ -7,7 +7,7 @@ mod wrapper;
 
 use std::io::{self, Cursor, Read};
 
-use raftarium_input::{packed_format, utf_8};
+use raftarium_input::{NotTextError, decode_stream, packed_format};
 
 use super::{HistoryError, Place, ReadError};
 
@@ -46,26 +46,22 @@ fn unfenced(text: &str) -> Option<String> {
     Some("\n".repeat(blank_lines + 1) + content)
 }
 
-/// Wraps a history's input stream so that it can be parsed. Decodes UTF-16, turns line ends of CR alone into
+/// Wraps a history's input stream so that it can be parsed. Decodes it, turns line ends of CR alone into
 /// LF, and converts layouts such as CSV to JSON. Compressed files are rejected.
-pub(super) fn readable<'a>(source: impl Read + 'a) -> Result<Box<dyn Read + 'a>, HistoryError> {
-    let mut source = utf_8(source)?;
-    let mut bytes = Vec::new();
-    source
-        .by_ref()
-        .take(HEAD_BYTES as u64)
-        .read_to_end(&mut bytes)?;
-    if let Some(format) = packed_format(&bytes) {
+pub(super) fn readable<'a>(mut source: impl Read + 'a) -> Result<Box<dyn Read + 'a>, HistoryError> {
+    let encoded = head_of(&mut source)?;
+    if let Some(format) = packed_format(&encoded) {
         let cause = format!("this file is packed as {format}; unpack it first");
         return Err(io::Error::new(io::ErrorKind::InvalidData, cause).into());
     }
+    let mut source: Box<dyn Read> = Box::new(decode_stream(Cursor::new(encoded).chain(source)));
+    let mut bytes = head_of(&mut source)?;
     let head = bytes.trim_ascii_end();
     if head.contains(&b'\r') && !head.contains(&b'\n') {
         cr_to_lf(&mut bytes);
         source = Box::new(CrToLf(source));
     }
-    let head = String::from_utf8_lossy(&bytes);
-    let head = head.trim_start_matches('\u{feff}');
+    let head = &*String::from_utf8_lossy(&bytes);
     let needs_conversion = head.trim_start().starts_with("```")
         || table::header(head).is_some()
         || python::is_history(head)
@@ -82,15 +78,16 @@ pub(super) fn readable<'a>(source: impl Read + 'a) -> Result<Box<dyn Read + 'a>,
             );
             return Err(io::Error::new(io::ErrorKind::InvalidData, cause).into());
         }
-        // If the text is not UTF-8, decode it as Latin-1, which spreadsheets also write. Unlike replacement
-        // characters, this keeps different texts different.
-        let text = String::from_utf8(bytes)
-            .unwrap_or_else(|error| error.as_bytes().iter().copied().map(char::from).collect());
-        bytes = to_json(text.trim_start_matches('\u{feff}'))?
-            .unwrap_or(text)
-            .into_bytes();
+        let text = String::from_utf8(bytes).map_err(|_| io::Error::from(NotTextError))?;
+        bytes = to_json(&text)?.unwrap_or(text).into_bytes();
     }
     Ok(Box::new(Cursor::new(bytes).chain(source)))
+}
+
+fn head_of(source: impl Read) -> io::Result<Vec<u8>> {
+    let mut head = Vec::new();
+    source.take(HEAD_BYTES as u64).read_to_end(&mut head)?;
+    Ok(head)
 }
 
 /// A reader that turns each CR into LF, for files whose lines end with CR alone, as Excel for Mac saves them.

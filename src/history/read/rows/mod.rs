@@ -46,10 +46,11 @@ impl Rows {
             let Ok(Found::Form { end, .. }) = Syntax::Json.form(head, true) else {
                 return None;
             };
-            let object = str::from_utf8(&text[..end])
-                .ok()
-                .filter(|form| form.starts_with('{'))?;
-            if let Some(row) = Row::of(object).ok().filter(|row| row.initial().is_none()) {
+            let object = String::from_utf8_lossy(&text[..end]);
+            if !object.starts_with('{') {
+                return None;
+            }
+            if let Some(row) = Row::of(&object).ok().filter(|row| row.initial().is_none()) {
                 return (!row.is_event()).then(|| row.missing());
             }
             text = &text[end..];
@@ -93,8 +94,9 @@ impl Rows {
                 // a complete JSON object".
                 _ => 0,
             };
-            let (place, object) = (text.place, str::from_utf8(&text.rest()[..end]));
-            let added = self.add(place, object.unwrap_or_default(), name);
+            let place = text.place;
+            let object = super::utf_8(&text.rest()[..end]).map_err(|error| place.error(error))?;
+            let added = self.add(place, object, name);
             added.map_err(|error| place.error(ReadError::of_event(error)))?;
             text.pass_event(end);
         }

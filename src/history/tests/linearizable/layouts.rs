@@ -25,7 +25,10 @@ fn wrong_line(history: &History) -> Option<usize> {
 
 #[test]
 fn a_table_is_read_however_a_spreadsheet_saves_it() {
-    let wide: Vec<u8> = TABLE.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let wide: Vec<u8> = format!("\u{feff}{TABLE}")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
     let german = TABLE.replace(',', ";").replace("0.5", "0,5");
     for (bytes, line) in [
         (TABLE.into(), 5),

@@ -66,21 +66,44 @@ fn the_output_of_go_test_json_reads_like_the_plain_output() {
 }
 
 #[test]
-fn a_log_needs_no_mark_and_no_line_feeds() {
-    let wide: Vec<u8> = LOG.encode_utf16().flat_map(u16::to_be_bytes).collect();
-    for bytes in [wide, (LOG.trim_end().replace('\n', "\r") + "\n").into()] {
-        assert_eq!(
-            read_all(Form::Lines, &[file("some", bytes)]),
-            read(Form::Lines, LOG)
-        );
-    }
+fn a_log_needs_no_line_feeds() {
+    let log = LOG.trim_end().replace('\n', "\r") + "\n";
+    assert_eq!(read(Form::Lines, &log), read(Form::Lines, LOG));
 }
 
 #[test]
-fn a_table_in_latin_1_keeps_its_values_apart() {
+fn a_history_with_invalid_bytes_is_refused_unless_they_are_outside_its_operations() {
+    let event = |kind: &str, f: &str, key: &[u8], value: &str| {
+        let head = format!(r#"{{"process":0,"type":"{kind}","f":"{f}","value":{value},"key":""#);
+        [head.as_bytes(), key, b"\"}\n"].concat()
+    };
+    let write = |key| {
+        [
+            event("invoke", "write", key, "1"),
+            event("ok", "write", key, "1"),
+        ]
+        .concat()
+    };
+    // The keys é and è would become one, and the read would look stale.
+    let stale = ["invoke", "ok"].map(|kind| event(kind, "read", b"\xe8", "null"));
     let table = b"client;op;key;value;start;end\ra;put;x;\xe4;1;2\rb;get;x;\xf6;3;4";
-    let run = read_all(Form::History, &[file("some.csv", *table)]);
-    assert!(failure(&run).contains("read \"ö\""), "{}", failure(&run));
+    for bytes in [[write(b"\xe9"), stale.concat()].concat(), table.into()] {
+        let error = import::read(&[file("some", bytes)]).expect_err("it is refused");
+        assert!(
+            error.to_string().starts_with("some: this is not UTF-8"),
+            "{error}"
+        );
+    }
+    let cut_off = [&write(b"x")[..], b"{\"process\":0,\"key\":\"\xc3"].concat();
+    let log = b"caf\xe9\nRelative time begins now\n0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n";
+    for bytes in [cut_off, log.into()] {
+        assert_eq!(
+            read_all(Form::History, &[file("some", bytes)])
+                .operations
+                .len(),
+            1
+        );
+    }
 }
 
 #[test]
@@ -98,10 +121,7 @@ fn histories_of_other_services_are_listed_as_undecided() {
 fn a_refusal_names_its_cause() {
     for (bytes, cause) in [
         (&b"\xfd7zXZ\0\0\x04"[..], "packed as xz"),
-        (
-            b"\x7fELF\x02\x01\x01\0\0\0\0\0",
-            "no text in UTF-8 or UTF-16",
-        ),
+        (b"\x7fELF\x02\x01\x01\0\0\0\0\0", "this is not UTF-8 text"),
         (b"client,op,key\nc,put,x", "table needs `start`, `end`"),
     ] {
         let error = import::read(&[file("some", bytes)]).expect_err(cause);
