@@ -13,6 +13,7 @@ import {
 import { join } from "node:path";
 import process, { argv, exit, stderr, stdout } from "node:process";
 import { parseArgs } from "node:util";
+import { decode } from "./decode.js";
 import { ClassGrading, initSync, isAddress } from "./grader.js";
 import { outputTo } from "./output-file.mjs";
 
@@ -109,11 +110,9 @@ function add(/** @type {ClassGrading} */ grading, /** @type {string} */ path, in
   });
 }
 
-/** Returns the text of a JSON file, which is in UTF-8 or UTF-16. */
-function jsonText(/** @type {string} */ file) {
-  const bytes = read(file);
-  const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[`${bytes[0]} ${bytes[1]}`];
-  return new TextDecoder(encoding ?? "utf-8").decode(bytes);
+function readText(/** @type {string} */ file) {
+  const cure = "save it as UTF-8, or in Excel as “CSV UTF-8”";
+  return decode(read(file)) ?? fail(`${file}: this is not UTF-8 text; ${cure}`);
 }
 
 function options() {
@@ -158,9 +157,9 @@ function grade(
   initSync({ module: readFileSync(new URL("grader_bg.wasm", import.meta.url)) });
   const isLink = isAddress(exercise) && !existsSync(exercise);
   const name = isLink && exercise.length > 60 ? `${exercise.slice(0, 60)}…` : exercise;
-  const grading = about(name, () => new ClassGrading(isLink ? exercise : jsonText(exercise)));
+  const grading = about(name, () => new ClassGrading(isLink ? exercise : readText(exercise)));
   const { answers } = choices;
-  if (answers !== undefined) choices.answers = about(answers, () => jsonText(answers));
+  if (answers !== undefined) choices.answers = about(answers, () => readText(answers));
   for (const file of files) add(grading, file);
   about(files[0], () => grading.prepare(choices));
   const reasonToKeep = (/** @type {string} */ target, /** @type {string[]} */ readAs) =>

@@ -11,7 +11,6 @@ import { stepsOf } from "../../src/cluster/captions/moments.js";
 import { revise } from "../../src/cluster/captions/revise.js";
 import { Work } from "../../src/cluster/captions/work.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { fileText } from "../../src/model/core/file-text.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import { goOn, inCopy } from "../../src/model/core/world/copies.js";
@@ -347,15 +346,4 @@ test("the first scenario offers its captions only if its figure was pasted", () 
   expect(textsIn(author.draft)[0]).toBe(words.run_starts);
   revise(author.controller, `player.html?scenario=${FIRST_SCENARIO}`);
   expect(textsIn(author.draft)).toEqual(readLesson(FIRST_SCENARIO).steps.map(({ say }) => say));
-});
-
-test("a figure from a file that is not in UTF-8 opens with a warning", async () => {
-  const { controller } = new Author('{"seed": 7}');
-  const steps = [{ say: "Zu früh." }];
-  const lesson = JSON.stringify({ title: "Mine", recording: { scenario: {}, seed: 7 }, steps });
-  for (const encoding of ["utf8", "latin1"] as const) {
-    const text = await fileText(new Blob([Buffer.from(lesson, encoding)]));
-    const { isOpen, message } = revise(controller, text);
-    expect([isOpen, message.includes(words.lost_characters)]).toEqual([true, encoding !== "utf8"]);
-  }
 });

@@ -227,16 +227,14 @@ test("the files for grading may be dropped on the home page", async ({ page }) =
   await expect(page.getByRole("heading", { name: "3 of 3 students solved it" })).toBeVisible();
 });
 
-test("the browser decodes a list in GBK, and a folder is one question", async ({ page }) => {
+test("a folder is one question", async ({ page }) => {
   await page.goto("./#teachers");
   const [code = ""] = sample("canvas-quiz.csv").match(/run\.1\.[\w.-]+/) ?? [];
-  const name = Buffer.from("cdf5b7bcc4c8", "hex");
   await drop(page, {
     "exercise.json": EXERCISE,
-    "list.csv": Buffer.concat([strToU8("ID number,Name\n7100000,"), name]),
+    "list.csv": "\uFEFFID number,Name\n7100000,王芳娜",
     "class.zip": zipSync({ "owl/code.txt": strToU8(code), "owl/README.md": strToU8("Hello") }),
   });
-  await expect(page.getByText("Its encoding seems to be GBK, which gives “王芳娜”")).toBeVisible();
   const question = page.getByRole("group", { name: /^Whose is/ });
   await expect(question).toContainText("README.md");
   await question.getByRole("checkbox", { name: "王芳娜" }).check();

@@ -10,7 +10,7 @@ import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
 import { readFiles } from "../../features/course/files.js";
 import { RaftCourse } from "../../features/course/raft-course.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { fileText } from "../../model/core/file-text.js";
+import { lossyText } from "../../model/core/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Section, sectionOf } from "../route.js";
 import { withLessons } from "./lessons.js";
@@ -75,7 +75,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
     if (!file || file.size > RECOGNISED_BYTES_MAX || !(await cluster?.loadFullModule())) {
       return undefined;
     }
-    const text = await fileText(file).catch(() => "");
+    const text = await lossyText(file).catch(() => "");
     const known = inputKind(text);
     const kind = holdsEmbedding(text, known)
       ? "embedding"
@@ -100,6 +100,11 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   /** Opens files in the place that suits them. */
   async function take(files: readonly NamedFile[]): Promise<void> {
     const only = await recognised(files);
+    const hasProse = only?.kind === "figure" || only?.kind === "embedding";
+    if (hasProse && cluster && (await textOf(only.file, cluster)) === undefined) {
+      // The element shows why the file is refused.
+      return show("laboratory");
+    }
     switch (only?.kind) {
       case "superseded":
         return;

@@ -35,9 +35,7 @@ export function revise(controller: Controller, text: string): Outcome {
     open(controller, pasted);
     const { tagCount = 1 } = pasted;
     const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
-    // A decoder leaves this character for each byte of another encoding.
-    const lost = JSON.stringify(pasted).includes("\ufffd") ? words.lost_characters : "";
-    return { isOpen: true, message: joined("sentences", [words.opened, lost, others]) };
+    return { isOpen: true, message: joined("sentences", [words.opened, others]) };
   } catch (error) {
     return { isOpen: false, message: say(words.not_opened, { reason: shownError(error) }) };
   }

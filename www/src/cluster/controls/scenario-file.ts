@@ -5,7 +5,7 @@ import { say, worded } from "../../base/text/say.js";
 import { inputKind, loadCore } from "../../base/wasm/load.js";
 import { STORIES_MODULE } from "../../base/wasm/modules.js";
 import type { Controller } from "../../model/core/controller.js";
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, NotTextError } from "../../model/core/file-text.js";
 import { holdsEmbedding, openEmbedding } from "./embedding-code.js";
 import { loadFor } from "./later-code.js";
 
@@ -78,8 +78,9 @@ export async function textOf(
   }
   try {
     return await fileText(file);
-  } catch {
-    taker.say(say(words.file_unreadable, { file: file.name }));
+  } catch (error) {
+    const unreadable = say(words.file_unreadable, { file: file.name });
+    taker.say(error instanceof NotTextError ? error.message : unreadable);
     return undefined;
   }
 }

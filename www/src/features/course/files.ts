@@ -1,6 +1,6 @@
 /** Reads the networks course's test files for the table. */
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, NotTextError } from "../../model/core/file-text.js";
 import type { CourseInput } from "./protocol.js";
 
 /**
@@ -18,8 +18,9 @@ export function readFiles(files: Iterable<File>): Promise<CourseInput[]> {
 async function readFile(file: File): Promise<CourseInput> {
   const name = file.name.replace(/\.json$/i, "");
   try {
-    return { name, text: await fileText(file.slice(0, FILE_BYTES_MAX)) };
-  } catch {
-    return { name, problem: words.the_file_cant_be_read };
+    return { name, text: await fileText(file, FILE_BYTES_MAX) };
+  } catch (error) {
+    const problem = error instanceof NotTextError ? error.message : words.the_file_cant_be_read;
+    return { name, problem };
   }
 }

@@ -1,8 +1,9 @@
 /** The teacher's answers, in the form of the file that `raftarium grade --answers` reads. */
 
 import type { GradingOptions } from "../../../pkg/grader.js";
+import { errorText } from "../../base/wasm/errors.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/core/file-text.js";
 
 export interface Answers {
   /** The title of the exercise. */
@@ -79,13 +80,16 @@ export async function findAnswers(files: readonly NamedFile[]) {
   for (const named of files.filter(({ name }) => /^[^/]*\.json$/i.test(name))) {
     try {
       const answers: AnswersFile = JSON.parse(
-        await fileText(named.file.slice(0, ANSWERS_BYTES_MAX)),
+        await lossyText(named.file.slice(0, ANSWERS_BYTES_MAX)),
       );
       if (
         typeof (answers.submissions ?? answers.points ?? (answers.exercise && answers.options)) ===
         "object"
       ) {
-        return { named, answers };
+        return await fileText(named.file).then(
+          () => ({ named, answers, problem: undefined }),
+          (error) => ({ named, answers: {}, problem: errorText(error) }),
+        );
       }
     } catch {
       // The file is a submission, and is listed as one.

@@ -5,7 +5,7 @@
 import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import { say } from "../../base/text/say.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, lossyText, NotTextError } from "../../model/core/file-text.js";
 import { questionsAsked, type Theme } from "../guide/course/outline.js";
 import { type Answers, type Saved, savedAt, savedIn } from "../guide/course/progress.js";
 
@@ -34,11 +34,17 @@ export async function readClass(files: readonly NamedFile[]): Promise<HandedIn> 
       if (file.size > FILE_BYTES_MAX) {
         return none;
       }
-      const handedIn = await fileText(file).then(
-        (text) => peopleIn(text, name.replace(/[/_ -]+raftarium-progress\.json$|\.\w+$/i, "")),
-        () => none,
-      );
-      return handedIn.people.length > 0 ? handedIn : none;
+      try {
+        const owner = name.replace(/[/_ -]+raftarium-progress\.json$|\.\w+$/i, "");
+        const handedIn = peopleIn(await lossyText(file), owner);
+        // A student's own file may have invalid bytes, but a list would lose its names.
+        if (handedIn.people.length > 1 || /\.[ct]sv$/i.test(name)) {
+          await fileText(file);
+        }
+        return handedIn.people.length > 0 ? handedIn : none;
+      } catch (error) {
+        return error instanceof NotTextError ? { people: [], leftOut: [error.message] } : none;
+      }
     }),
   );
   return {

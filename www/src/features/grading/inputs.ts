@@ -5,7 +5,7 @@ import { readLesson } from "../../../pkg/raftarium.js";
 import { counted, say } from "../../base/text/say.js";
 import { enterCore, loadCore } from "../../base/wasm/load.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/core/file-text.js";
 import { GRADER } from "./grader.js";
 
 /** An exercise that can be graded. */
@@ -37,7 +37,7 @@ export async function readExercise(given: string): Promise<Exercise> {
 
 /** Returns the text of a file that is meant as the exercise. */
 export function exerciseText(file: File): Promise<string> {
-  return fileText(file.slice(0, EXERCISE_BYTES_MAX));
+  return fileText(file, EXERCISE_BYTES_MAX);
 }
 
 /**
@@ -47,7 +47,7 @@ export function exerciseText(file: File): Promise<string> {
 export async function findExercise(files: readonly NamedFile[]): Promise<NamedFile | undefined> {
   const likely = files.filter(({ name }) => name.split("/").length <= 2 && /\.json$/i.test(name));
   for (const named of likely) {
-    const text = await exerciseText(named.file).catch(() => "");
+    const text = await lossyText(named.file.slice(0, EXERCISE_BYTES_MAX)).catch(() => "");
     if (text.includes('"steps"') && !named.name.includes("_assignsubmission_")) {
       return named;
     }

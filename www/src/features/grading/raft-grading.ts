@@ -110,7 +110,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
     if (saved) {
       this.#desk.work = merged(this.#desk.work, saved.answers);
     }
-    this.#start(notice, putAside);
+    this.#start(saved?.problem, notice, putAside);
   }
 
   override render() {

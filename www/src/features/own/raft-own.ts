@@ -16,7 +16,7 @@ import { areOfOneTest, BYTES_MAX, FILES_MAX } from "../../cluster/ui/files/dropp
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { focusRegion } from "../../cluster/ui/focus.js";
 import { palette, shared } from "../../cluster/ui/styles/shared.css.js";
-import { fileText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/core/file-text.js";
 import { RaftReport } from "../report/raft-report.js";
 import { type Run, runIn } from "../report/run.js";
 import { initialField, withInitial } from "./initial.js";
@@ -111,7 +111,11 @@ export class RaftOwn extends anyLanguage(LitElement) {
       }
       // A file above the limit goes to the importer, which reports that it is too long.
       const isShort = only && only.file.size <= BYTES_MAX;
-      const saved = isShort ? runIn(await fileText(only.file)) : undefined;
+      const saved = isShort ? runIn(await lossyText(only.file)) : undefined;
+      if (only && saved) {
+        // A log may have invalid bytes, but a report may not.
+        await fileText(only.file);
+      }
       const before = this.#alone;
       const isPair = only && before && (await areOfOneTest(only.file, before.file));
       const logs = isPair ? [before, only] : files;

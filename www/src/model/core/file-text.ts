@@ -1,10 +1,24 @@
-/** Returns the text of a file in UTF-8, or in UTF-16 with or without a byte order mark. */
-export async function fileText(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const mark = `${bytes[0]} ${bytes[1]}`;
-  // Without a byte order mark, detect UTF-16 by the zero bytes in its first two ASCII characters.
-  const zeros = Array.from(bytes.subarray(0, 4), (byte) => (byte === 0 ? "0" : "x")).join("");
-  const unmarked = { x0x0: "utf-16le", "0x0x": "utf-16be" }[zeros];
-  const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[mark] ?? unmarked ?? "utf-8";
-  return new TextDecoder(encoding).decode(bytes);
+/** Reads the files that the user chooses or drops. */
+import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import { decode, decodeLossy } from "../../base/text/decode.js";
+import { say } from "../../base/text/say.js";
+
+/** A file is not valid text. The message names the file and the cure. */
+export class NotTextError extends Error {}
+
+/** Returns the text of a file, or throws a `NotTextError`. A longer file than `bytesMax` is cut, and so not checked. */
+export async function fileText(file: File, bytesMax = file.size): Promise<string> {
+  if (file.size > bytesMax) {
+    return lossyText(file.slice(0, bytesMax));
+  }
+  const text = decode(new Uint8Array(await file.arrayBuffer()));
+  if (text === undefined) {
+    throw new NotTextError(say(words.file_not_text, { file: file.name }));
+  }
+  return text;
+}
+
+/** Returns the text of a log or of a student's own file, or enough of any file to find its kind. */
+export async function lossyText(file: Blob): Promise<string> {
+  return decodeLossy(new Uint8Array(await file.arrayBuffer()));
 }

@@ -1,5 +1,5 @@
 /** Lists the files that the user has dropped, and reads their first bytes. */
-import { fileText } from "../../../model/core/file-text.js";
+import { lossyText } from "../../../model/core/file-text.js";
 import type { Dropped, NamedFile } from "./drops.js";
 
 /**
@@ -54,7 +54,7 @@ async function gather(entry: FileSystemEntry, files: NamedFile[]): Promise<void>
 
 /** Returns the beginning of a file, or an empty string if the file can't be read. */
 export function headOf(file: File): Promise<string> {
-  return fileText(file.slice(0, HEAD_BYTES)).catch(() => "");
+  return lossyText(file.slice(0, HEAD_BYTES)).catch(() => "");
 }
 
 /**
@@ -66,7 +66,7 @@ export async function areOfOneTest(one: File, other: File): Promise<boolean> {
   if (!page.name.endsWith(".html") || output.size > BYTES_MAX || !(await headOf(page))) {
     return false;
   }
-  const text = await fileText(output).catch(() => "");
+  const text = await lossyText(output).catch(() => "");
   const named = text.matchAll(/visualization to (?:.*[/\\])?(.+)/g);
   return Array.from(named, ([, name]) => name?.trim()).includes(page.name);
 }

@@ -4,7 +4,7 @@
  */
 
 import { download } from "../../../cluster/ui/files/download.js";
-import { fileText } from "../../../model/core/file-text.js";
+import { lossyText } from "../../../model/core/file-text.js";
 
 /** The index of a solved step, and its code. */
 export type Solution = readonly [step: number, code: string];
@@ -21,7 +21,7 @@ export function saveSolutions(code: string, solutions: readonly Solution[]): str
 /** Returns the solutions in a file, or `undefined` if it is another kind of file. */
 export async function solutionsIn(file: Blob): Promise<Solution[] | undefined> {
   try {
-    const { homework, solutions } = JSON.parse(await fileText(file.slice(0, BYTES_MAX)));
+    const { homework, solutions } = JSON.parse(await lossyText(file.slice(0, BYTES_MAX)));
     return homework === FORMAT && solutions.length > 0 && solutions.every(isSolution)
       ? solutions
       : undefined;

@@ -13,7 +13,7 @@ import { download } from "../../../cluster/ui/files/download.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { retryButton } from "../../../cluster/ui/retry.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import { fileText } from "../../../model/core/file-text.js";
+import { lossyText } from "../../../model/core/file-text.js";
 import type { State } from "../../../model/core/state.js";
 import type { GuidedController } from "../controller.js";
 import { ALL_CHAPTERS } from "../course/loading.js";
@@ -164,7 +164,7 @@ export class RaftLessons extends Part {
     const file = input.files?.[0];
     input.value = "";
     if (file) {
-      const isRead = this.#progress.read(await fileText(file));
+      const isRead = this.#progress.read(await lossyText(file));
       this.controller.platform.resumeLanguage?.();
       this.said = say(isRead ? words.progress_read : words.not_progress, { file: file.name });
       this.forgotten = undefined;
