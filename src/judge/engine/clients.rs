@@ -12,6 +12,7 @@ use super::resends::Attempts;
 use super::{Judge, Message, Phase, Settings, Status};
 use crate::checks::answers::{Moment, Reply};
 use crate::data::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
+use crate::data::stage::Stage;
 use crate::{short, whole_number};
 
 /// A client's timeout for an answer, as in Maelstrom. It is multiplied by the `stretch` setting, and raised
@@ -43,6 +44,8 @@ struct RandomRequest {
 pub(super) struct OpenRequest {
     key: u32,
     pub(super) operation: Operation,
+    /// True if an answer had shown a value of the key before this request was sent.
+    had_value: bool,
 }
 
 #[derive(Debug)]
@@ -197,6 +200,7 @@ impl Judge {
         client.open = Some(OpenRequest {
             key,
             operation: operation.clone(),
+            had_value: self.ledger.known[key as usize].is_some(),
         });
         client.attempts = Attempts {
             client: place,
@@ -304,7 +308,11 @@ impl Judge {
             return Ok(());
         };
         // A late, duplicate or unsolicited answer does not enter the history. The ledger has it.
-        let Some(OpenRequest { key, operation }) = client
+        let Some(OpenRequest {
+            key,
+            operation,
+            had_value,
+        }) = client
             .open
             .clone()
             .filter(|_| in_reply_to == Some(client.requests))
@@ -314,13 +322,9 @@ impl Judge {
             self.phases.progress.late += u64::from(is_late && message.kind == "write_ok");
             return Ok(());
         };
-        if let Some(field) = misnamed(&body, self.ledger.known[key as usize]) {
-            let field = short(field);
-            return Err(Defect::MisnamedValue {
-                client: asker.clone(),
-                field,
-            });
-        }
+        // Outside the first stage, a missing value may be a write that Raft has lost.
+        let needs_value = had_value && self.settings.stage == Some(Stage::Store);
+        check_fields(&body, asker, self.ledger.known[key as usize], needs_value)?;
         let kind = operation.name();
         let completion = completion(&operation, &body).ok_or_else(|| Defect::WrongType {
             client: asker.clone(),
@@ -389,6 +393,32 @@ impl Judge {
         };
         self.ledger.end(client.number, completion, moment);
         self.rest(place);
+    }
+}
+
+/// Checks an answer for mistakes in its fields, which would otherwise pass for a wrong or a missing answer.
+fn check_fields(
+    body: &Json,
+    client: &str,
+    known: Option<i64>,
+    needs_value: bool,
+) -> Result<(), Defect> {
+    if let Some(field) = misnamed(body, known) {
+        return Err(Defect::MisnamedValue {
+            client: client.into(),
+            field: short(field),
+        });
+    }
+    match body["type"].as_str() {
+        Some("read_ok") if needs_value && body.get("value").is_none() => {
+            Err(Defect::MissingValue {
+                client: client.into(),
+            })
+        }
+        Some("error") if body["code"].is_string() => Err(Defect::CodeIsText {
+            client: client.into(),
+        }),
+        _ => Ok(()),
     }
 }
 

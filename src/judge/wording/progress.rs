@@ -176,6 +176,14 @@ impl fmt::Display for Defect {
                 out,
                 "answered a `read` from {client} with `{field}` in place of `value`"
             ),
+            Self::MissingValue { client } => write!(
+                out,
+                "answered a `read` from {client} without a `value`, though the key had been written"
+            ),
+            Self::CodeIsText { client } => write!(
+                out,
+                "answered {client} with an error whose `code` is a string, but it must be a number"
+            ),
             Self::WrongType { client, kind } => write!(
                 out,
                 "answered a `{kind}` from {client} with a message of the wrong type"

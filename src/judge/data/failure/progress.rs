@@ -107,6 +107,8 @@ pub enum Defect {
     InitReplyId { msg_id: u64 },
     InitType,
     MisnamedValue { client: String, field: String },
+    MissingValue { client: String },
+    CodeIsText { client: String },
     WrongType { client: String, kind: &'static str },
 }
 

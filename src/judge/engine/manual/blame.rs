@@ -229,6 +229,8 @@ impl Blame {
                 defect:
                     Defect::NoReplyId { client }
                     | Defect::MisnamedValue { client, .. }
+                    | Defect::MissingValue { client }
+                    | Defect::CodeIsText { client }
                     | Defect::WrongType { client, .. },
                 ..
             } => (Offence::Answer, client),

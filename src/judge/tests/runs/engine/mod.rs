@@ -12,6 +12,7 @@ use raftarium_judge::engine::services::Services;
 use raftarium_judge::engine::shrink::shrink;
 use raftarium_judge::failure::Kind;
 use raftarium_judge::run::{Failure, FaultKind, Lost};
+use raftarium_judge::stages::Stage;
 use raftarium_judge::{Allowed, Run, Said, Settings};
 use serde_json::{Value as Json, json};
 
@@ -140,6 +141,12 @@ fn a_bad_form_is_reported_with_the_message() {
             "with a message of the wrong type: {",
         ),
         (
+            tampered("cas", |it| {
+                (it["body"]["type"], it["body"]["code"]) = ("error".into(), "22".into());
+            }),
+            "it must be a number: {",
+        ),
+        (
             tampered("write", |it| it["dest"] = "n4".into()),
             "to \"n4\", which does not exist: {",
         ),
@@ -150,6 +157,19 @@ fn a_bad_form_is_reported_with_the_message() {
     ] {
         assert_fails_with(&failure, Kind::Form, words);
     }
+}
+
+#[test]
+fn in_the_first_stage_a_read_without_its_value_is_not_called_a_missing_key() {
+    let mut store = store();
+    let run = run(&Stage::Store.settings(1), |node, message| {
+        let mut answers = store(node, message);
+        answers[0]["body"].as_object_mut().unwrap().remove("value");
+        answers.retain(|_| message["body"]["type"] != "init");
+        answers
+    });
+    let failure = run.failure.expect("no read has a value");
+    assert_fails_with(&failure, Kind::Form, "without a `value`");
 }
 
 #[test]
