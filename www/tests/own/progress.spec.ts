@@ -1,4 +1,5 @@
 /** The way through the stages on a laptop: what is in sight, what withholds a tick, and the ending. */
+import own from "../../../src/text/en/own.json" with { type: "json" };
 import { STAGES } from "../../src/base/text/stage-names.js";
 import { fingerprint } from "../../src/cluster/ui/storage.js";
 import { violations } from "../access/axe.js";
@@ -165,4 +166,26 @@ test("the menu stays short with many drafts, and leads to each", async ({ page }
   await button(page, "Try 29").click();
   await expect(editor(page)).toHaveText("// 29");
   await expect(menu(page).locator("option:checked")).toHaveText("Try 29");
+});
+
+test("after the latest draft is deleted, the stages open the one that remains", async ({
+  page,
+}) => {
+  await page.goto("./#own.stage.store");
+  await write(page, "// first");
+  const file = (name: string, text: string) =>
+    page
+      .locator("raft-workbench [type=file]")
+      .setInputFiles({ name, mimeType: "text/javascript", buffer: Buffer.from(text) });
+  await file("picture.png", "\x89PNG\0\0");
+  await expect(page.getByRole("alert")).toContainText("picture.png");
+  await file("second.js", "// second");
+  await expect(editor(page)).toHaveText("// second");
+  page.once("dialog", (dialog) => dialog.accept());
+  await button(page, own.delete).click();
+  await expect(editor(page)).toHaveText("// first");
+  await page.evaluate(() => window.addEventListener("pagehide", () => sessionStorage.clear()));
+  await page.goto("about:blank");
+  await page.goto("./#own.stage.store");
+  await expect(editor(page)).toHaveText("// first");
 });

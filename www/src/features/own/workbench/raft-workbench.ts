@@ -183,8 +183,11 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
       if (file.size > CODE_BYTES_MAX) {
         throw new Error(words.code_too_long);
       }
-      const name = this.#drafts.freeName(file.name);
-      this.#openDraft({ name, code: await fileText(file), faults: FAULTS, stage });
+      const code = await fileText(file);
+      if (code.includes("\0")) {
+        throw new Error(say(words.not_code, { file: file.name }));
+      }
+      this.#openDraft({ name: this.#drafts.freeName(file.name), code, faults: FAULTS, stage });
     });
   }
 
@@ -498,7 +501,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     const { name, stage = "store" } = this.opened;
     if (confirm(say(words.really_delete, { name }))) {
       this.#drafts.remove(name);
-      this.#open(startOf(stage));
+      this.#open(takenTo(stage, startOf(stage), this.#drafts.lastInStage));
     }
   }
 

@@ -4,7 +4,7 @@
  * name: a file when it is opened, and an example or a link at the first edit.
  */
 
-import { type Stage, stageNamed } from "../../../../base/text/stage-names.js";
+import { STAGES, type Stage, stageNamed } from "../../../../base/text/stage-names.js";
 import { stored } from "../../../../cluster/ui/storage.js";
 import { faultsIn, type Settings } from "../../judge/protocol.js";
 
@@ -44,12 +44,13 @@ export class Drafts {
 
   /** The draft that was worked on last. */
   get last(): Draft | undefined {
-    return this.get(stored((storage) => storage.getItem(LAST)) ?? "");
+    return this.get(stored((storage) => storage.getItem(LAST)) ?? "") ?? this.lastInStage;
   }
 
-  /** The draft that was last worked on in any stage of the programming exercise. */
+  /** The draft that was last worked on in any stage of the programming exercise. If that was deleted, the furthest one. */
   get lastInStage(): Draft | undefined {
-    return this.get(this.#lastInStage ?? stored((storage) => storage.getItem(LAST_IN_STAGE)) ?? "");
+    const name = this.#lastInStage ?? stored((storage) => storage.getItem(LAST_IN_STAGE));
+    return name ? (this.get(name) ?? this.#furthest()) : undefined;
   }
 
   get(name: string): Draft | undefined {
@@ -89,5 +90,10 @@ export class Drafts {
   remove(name: string): void {
     this.#unkept.delete(name);
     stored((storage) => storage.removeItem(DRAFT + name));
+  }
+
+  #furthest(): Draft | undefined {
+    const drafts = this.names.flatMap((name) => this.get(name) ?? []);
+    return STAGES.flatMap((stage) => drafts.find((draft) => draft.stage === stage) ?? []).at(-1);
   }
 }
