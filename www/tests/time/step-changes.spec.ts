@@ -137,15 +137,13 @@ test("“Deliver now” gives the decision and marks the changes, and so does a 
   expect(lab.controller.state.status).toBe(text);
 });
 
-test("a crash and a restart name the lost variables, and mark them", ({ lab }) => {
+test("a crash names the lost variables, and marks them", ({ lab }) => {
   const lost = (names: string) => say(words.variables_lost, { replica: "R1", names });
   const ofLeader = lost("commitIndex, lastApplied, nextIndex[] and matchIndex[]");
   lab.open("log-repair", 545_000);
   expect(click(lab, R1, "Crash")).toBe(`R1 crashes. ${ofLeader}`);
   expect(changedIn(lab)).toEqual(["commitIndex 3 → none", "lastApplied 3 → none"]);
-  expect(click(lab, R1, "Restart")).toContain(
-    `${lost("commitIndex and lastApplied")} R1: commitIndex none → 0`,
-  );
+  expect(click(lab, R1, "Restart")).toMatch(/^R1 restarts\. R1: commitIndex none → 0/);
   lab.open("log-repair", 545_000);
   expect(click(lab, R1, "Crash and restart")).toContain(
     `R1 crashes. R1 restarts. ${ofLeader} R1: commitIndex 3 → 0`,

@@ -7,7 +7,7 @@ import {
   type MessageSummary,
   type Simulation,
 } from "../../pkg/raftarium.js";
-import { decisionText } from "../../src/base/text/events/decisions.js";
+import { decisionText, earlyStartText } from "../../src/base/text/events/decisions.js";
 import { messageText } from "../../src/base/text/messages.js";
 import { endOf } from "../../src/picture/scene/scene.js";
 import type { Laboratory } from "../laboratory/model.js";
@@ -187,18 +187,26 @@ function namesRealDecisions({ text, routine }: Step, happenings: readonly Happen
       new RegExp(`^${CHANGE}`).test(rest) ||
       real.some(
         ([replica, decision], at) =>
-          replica === Number(id) && rest.startsWith(decisionText(decision, real[at + 1]?.[1])),
+          replica === Number(id) &&
+          rest.startsWith(
+            (text.includes(`R${id} times out early`) && earlyStartText(decision)) ||
+              decisionText(decision, real[at + 1]?.[1]),
+          ),
       )
     );
   });
 }
 
-/** True if exactly those replicas are said to have timed out that have. */
+/** True if exactly those replicas are said to have timed out that have, and each only once. */
 function namesTimeouts(text: string, happenings: readonly Happening[]): boolean {
   const real = decisionsIn(happenings).flatMap(([id, decision]) =>
     /^{"election":{"decision":{"start/.test(JSON.stringify(decision)) ? id : [],
   );
   const told = [...text.matchAll(/R(\d+): [^.]*: the timer ran out/g)].map(([, id]) => Number(id));
+  const early = Number(/^R(\d+) times out early/.exec(text)?.[1]);
+  if (real.includes(early)) {
+    return told.length === 0;
+  }
   const count = Math.min(3, new Set(real).size);
   return told.every((id) => real.includes(id)) && told.length >= count;
 }
@@ -238,10 +246,10 @@ function textOf({ message, from, to, ...rest }: MessageSummary): string {
   return messageText({ ...rest, id: message, from: endOf(from), to: endOf(to), held: false });
 }
 
-/** True if exactly a replica that crashes or restarts is said to lose variables, and all that it loses are named. */
+/** True if exactly a replica that crashes is said to lose variables, and all that it loses are named. */
 function namesLoss({ text, states }: Step, happenings: readonly Happening[]): boolean {
   const [, replica, names = ""] = LOSS.exec(text) ?? [];
-  const wiped = happenings.find(({ what }) => "crashed" in what || "started" in what)?.place;
+  const wiped = happenings.find(({ what }) => "crashed" in what)?.place;
   const real = typeof wiped === "object" && "replica" in wiped ? `R${wiped.replica}` : undefined;
   const hasLed = [...(states.at(-2)?.keys() ?? [])].some((it) => it.startsWith(`${real} next`));
   const lost = ["commitIndex", "lastApplied", ...(hasLed ? ["nextIndex[]", "matchIndex[]"] : [])];

@@ -58,6 +58,20 @@ export function decisionText(
   return match(decision, DECISIONS);
 }
 
+/** Returns the sentence for a decision to start an election or a pre-vote, without the timer as its reason. */
+export function earlyStartText(decision: Decision): string | undefined {
+  const election = "election" in decision ? decision.election.decision : undefined;
+  if (typeof election !== "object") {
+    return undefined;
+  }
+  if ("start" in election) {
+    return say(words.election_start_early, { term: election.start.term });
+  }
+  return "start_pre_vote" in election
+    ? say(words.election_pre_vote_early, { term: election.start_pre_vote.term })
+    : undefined;
+}
+
 const DECISIONS: Cases<Decision, string> = {
   vote: ({ candidate: id, term: asked, purpose, decision }) => {
     const candidate = replicaName(id);

@@ -1,14 +1,8 @@
 /** Makes the status line's text for a step by events: the event or its decision, and the variables that changed. */
 import language from "../../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
-import type {
-  Action,
-  Decision,
-  Notice,
-  ReplicaDetail,
-  TraceEvent,
-} from "../../../../pkg/raftarium.js";
-import { decisionText, isBroken } from "../../../base/text/events/decisions.js";
+import type { Decision, Notice, ReplicaDetail, TraceEvent } from "../../../../pkg/raftarium.js";
+import { decisionText, earlyStartText, isBroken } from "../../../base/text/events/decisions.js";
 import { actionIn, withNotices } from "../../../base/text/events/journal.js";
 import { arrivalText } from "../../../base/text/events/next-event.js";
 import { noticeText, noticeWeight } from "../../../base/text/events/notices.js";
@@ -79,10 +73,12 @@ export function stepText(
   const replicas = differences(before.replicas, readReplicas(run), view.now_us);
   const decider = replicas.find(({ decisions }) => decisions.length > 0);
   const first = decider?.decisions.find((decision) => !isBroken(decision));
-  const reason = decider && reasonText(decider, view.rules);
 
   // A message that is delivered by hand passes any cut or clog. A direct put is told as one action.
   const [action, ...further] = notices.flatMap((notice) => actionIn(notice) ?? []);
+  const isEarly = action && "time_out" in action;
+  const reason =
+    decider && ((isEarly && earlyElectionText(decider)) || reasonText(decider, view.rules));
   const isDelivery = action && "deliver" in action && further.length === 0;
   const delivered =
     isDelivery && !notices.some((notice) => "put" in notice)
@@ -99,7 +95,8 @@ export function stepText(
     .filter(({ what }) => !first || REPEATS[tagOf(what)] !== tagOf(first))
     .map(noticeText);
 
-  const wiped = before.replicas.find((replica) => wipesMemory(action, replica.view.id));
+  const crashed = action && "crash" in action ? action.crash.replica : undefined;
+  const wiped = before.replicas.find((replica) => replica.view.id === crashed);
   const changed = (decider ? [decider, ...replicas.filter((it) => it !== decider)] : replicas).map(
     ({ id, changes }) => ({
       id,
@@ -167,6 +164,12 @@ function reasonText({ id, decisions }: Difference, rules?: Rules): string {
   return labelled(replicaName(id), joined("sentences", reasons));
 }
 
+/** Describes an election that an action has started. The usual sentence would say that the timer ran out. */
+function earlyElectionText({ id, decisions: [first] }: Difference): string | undefined {
+  const text = first && earlyStartText(first);
+  return text && labelled(replicaName(id), text);
+}
+
 /** Returns the sentences for the actions that came from outside, and were not scheduled. */
 function actionsText(run: RunningWorld, notices: readonly Notice[]): string {
   const lines = withNotices([], notices.filter(actionIn), run.scenario.timing?.tick_us);
@@ -178,14 +181,6 @@ function actionsText(run: RunningWorld, notices: readonly Notice[]): string {
 
 function effectsIn(notices: readonly Notice[]): Notice[] {
   return notices.filter((notice) => !actionIn(notice) && noticeWeight(notice) > 0);
-}
-
-/** True if an action crashes or restarts this replica. */
-function wipesMemory(action: Action | undefined, id: number): boolean {
-  if (action && "crash" in action) {
-    return action.crash.replica === id;
-  }
-  return action !== undefined && "restart" in action && action.restart.replica === id;
 }
 
 /** Names the variables that a crash has taken from a replica. */
