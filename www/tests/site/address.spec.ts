@@ -363,3 +363,21 @@ for (const moved of ["index.html", "?from=old-site"]) {
     expect(page.url().split("#")[0]).toBe(location);
   });
 }
+
+test("a reload keeps the request form and the sentences that were explained", async ({ page }) => {
+  const cluster = await openAsVisitor(page);
+  const form = cluster.locator("raft-client-form");
+  await form.locator("[name=key]").fill("name");
+  await form.locator("[name=value]").fill("Ada");
+  await form.getByRole("button", { name: "Put" }).click();
+  const told = () =>
+    call(cluster, ({ controller }) => controller.state.told?.map(({ fact }) => fact.kind) ?? []);
+  await expect.poll(told).not.toEqual([]);
+  await call(cluster, (element) => element.pause());
+  const before = await told();
+  await page.reload();
+  await ready(cluster);
+  await expect(form.getByRole("button", { name: "Get name" })).toBeVisible();
+  await expect(form.locator("[name=value]")).toHaveValue("Ada");
+  await expect.poll(told).toEqual(before);
+});

@@ -2,6 +2,7 @@
  * The main script of Raftarium's own page. It passes the address to the cluster element, and
  * switches the page's section, the theme and the playback pace.
  */
+
 import browsers from "../../../../src/text/en/browsers.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { noteEntry } from "../../base/loading/entry.js";
@@ -22,6 +23,7 @@ import { CLUSTER_VIEW, RaftCluster } from "../element/raft-cluster.js";
 import { isFirstVisit, type Section, sectionOf } from "../route.js";
 import { AddressBar } from "./address.js";
 import { followChoice } from "./choices.js";
+import { keepExplained } from "./explained.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
 import { listenEverywhere } from "./keys.js";
@@ -74,6 +76,7 @@ const show = (section: Section) => (address ? address.turnTo(section) : showSect
 if (cluster) {
   handOver(cluster);
   keepTitle(cluster);
+  keepExplained(cluster);
   dismissWelcomeOnAction(cluster);
   followTextSpacing();
   listenEverywhere(cluster);

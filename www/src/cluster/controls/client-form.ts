@@ -2,6 +2,7 @@
  * The row in which the user acts as a client. It sends a put or a get, and shows the request's
  * state. A menu holds the other operations and the options.
  */
+
 import { html, nothing, type PropertyValues } from "lit";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
@@ -19,6 +20,7 @@ import {
 import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import type { State } from "../../model/core/state.js";
+import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
 import { focusPath, restoreFocus } from "../ui/focus.js";
 import { personIcon, restartIcon } from "../ui/icons.js";
@@ -84,6 +86,22 @@ export class RaftClientForm extends Part {
     }
   }
 
+  protected override firstUpdated(): void {
+    const fields = () => ({
+      key: this.key,
+      value: this.#field("value").value,
+      counts: this.#counts,
+    });
+    const kept = this.controller.fillsWindow && acrossReload("form", fields);
+    if (kept) {
+      const field = this.#field("value");
+      field.value = kept.value;
+      fitToText({ target: field });
+      this.setKey(kept.key);
+      this.#counts = kept.counts;
+    }
+  }
+
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     if (this.controller?.requests.form === this) {
@@ -120,7 +138,7 @@ export class RaftClientForm extends Part {
     const { key } = this;
     const request = this.#request();
     const put = () => this.#put();
-    const get = say(words.get_button, { key: datum(key) });
+    const get = say(words.get_button, { key: key && datum(key) });
     const adjusted =
       (this.target ?? this.controller.requests.misledTo) !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
@@ -198,7 +216,7 @@ export class RaftClientForm extends Part {
     const modes = { as_set: controls.as_in_the_settings, ...readModeNames() };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
-      ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.send({ delete: { key } }))}
+      ${menuLine(say(words.delete_button, { key: key && datum(key) }), () => this.send({ delete: { key } }))}
       <hr />
       <label @keydown=${keepKeys}>
         <span>${words.expected_value}</span>
