@@ -103,7 +103,7 @@ impl Svg {
     }
 
     pub(crate) fn characters(&mut self, words: &str) {
-        self.0 += &escaped(words);
+        self.0 += &scripts::with_isolated_data(&escaped(words));
     }
 
     /// Returns the contents of a line of text, in Unicode's right-to-left embedding. Unlike the attribute `direction`,

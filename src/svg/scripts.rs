@@ -2,6 +2,8 @@
 //!
 //! These rules are a small part of Unicode's (UAX #9, #14 and #29), because every reader would download a library's tables.
 
+use crate::sim::view::datum::runs_from_the_right;
+
 /// True if a text is written in Hebrew or Arabic script, apart from its names and technical terms.
 ///
 /// The first letter cannot decide, because captions often begin with a name such as `S1`. So the words are counted,
@@ -17,6 +19,29 @@ pub(crate) fn is_right_to_left(text: &str) -> bool {
         }
     }
     right_to_left > left_to_right
+}
+
+/// Isolates the Hebrew or Arabic words beside an equals sign, which would otherwise swap a key with its value, or with
+/// that of the next pair.
+pub(super) fn with_isolated_data(text: &str) -> String {
+    let mut isolated = String::new();
+    let mut rest = text;
+    while let Some(start) = rest.find(runs_from_the_right) {
+        let (before, from) = rest.split_at(start);
+        let end = from
+            .find(|letter: char| {
+                !(runs_from_the_right(letter) || letter.is_ascii_digit() || " _-".contains(letter))
+            })
+            .unwrap_or(from.len());
+        let (words, after) = from.split_at(from[..end].trim_end().len());
+        if before.ends_with('=') || after.starts_with('=') {
+            isolated.extend([before, "\u{2068}", words, "\u{2069}"]);
+        } else {
+            isolated.extend([before, words]);
+        }
+        rest = after;
+    }
+    isolated + rest
 }
 
 fn is_ordinary_word(word: &str) -> bool {

@@ -2,6 +2,8 @@
 //! [`View`] has the data needed to draw a frame. The detail types describe the one replica or message that
 //! the user inspects.
 
+#[doc(hidden)]
+pub mod datum;
 pub mod lease;
 mod logs;
 mod messages;

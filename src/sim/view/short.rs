@@ -5,6 +5,8 @@ use std::fmt::Write as _;
 use raftarium_raft::kv::{Logged, Operation};
 use raftarium_raft::{Entry, Payload, ReplicaId};
 
+use super::datum::datum;
+
 /// The maximum length of a key, a value or a list of replicas in a label, in bytes. Longer text would never
 /// be drawn.
 const BYTES_MAX: usize = 48;
@@ -31,7 +33,7 @@ pub(crate) fn short(entry: &Entry) -> String {
 
 /// Returns the short label of a client's operation, such as `x=1` or `x?`.
 pub(crate) fn operation(operation: &Operation) -> String {
-    let key = cut(operation.key());
+    let key = datum(&cut(operation.key()));
     match operation {
         Operation::Put { value, .. } => key + "=" + &held(Some(value)),
         Operation::Get { .. } => key + "?",
@@ -44,11 +46,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
 
 /// Formats a key's value as the page draws it in a store. An absent value is a dash.
 fn held(value: Option<&String>) -> String {
-    match value.map(String::as_str) {
-        None => "–".to_owned(),
-        Some("") => "“”".to_owned(),
-        Some(value) => cut(value),
-    }
+    value.map_or_else(|| "–".to_owned(), |value| datum(&cut(value)))
 }
 
 fn cut(text: &str) -> String {

@@ -14,6 +14,7 @@ use crate::deaf::DeafCandidate;
 use crate::server::Volatile;
 use crate::stranded::StrandedFollower;
 use crate::text::{seconds, some_leader, ticks};
+use crate::view::datum::with_visible_ends;
 
 include!(concat!(env!("OUT_DIR"), "/watchdog.rs"));
 
@@ -431,11 +432,12 @@ fn is_leader(replica: &Replica) -> bool {
 }
 
 fn words_of(operation: &Operation) -> Text {
+    let key = with_visible_ends(operation.key());
     match operation {
-        Operation::Put { key, .. } => sentence!(put, key),
-        Operation::Get { key } => sentence!(get, key),
-        Operation::Delete { key } => sentence!(delete, key),
-        Operation::CompareAndSet { key, .. } => sentence!(compare_and_set, key),
+        Operation::Put { .. } => sentence!(put, key),
+        Operation::Get { .. } => sentence!(get, key),
+        Operation::Delete { .. } => sentence!(delete, key),
+        Operation::CompareAndSet { .. } => sentence!(compare_and_set, key),
     }
 }
 

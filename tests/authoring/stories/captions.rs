@@ -73,6 +73,15 @@ fn a_caption_in_hebrew_or_arabic_runs_from_the_right_even_after_a_name() {
 }
 
 #[test]
+fn a_key_or_value_in_hebrew_keeps_its_side_of_the_equals_sign() {
+    let story = played("replicas: A; A times out; put שם=דנה at A");
+    let svg = file(&story, 600);
+    assert!(svg.contains("\u{2068}שם\u{2069}=\u{2068}דנה\u{2069}"));
+    let mut texts = svg.split("<text").skip(1);
+    assert!(!texts.any(|text| text.split("</text>").next().unwrap().contains("שם=")));
+}
+
+#[test]
 fn a_thai_line_keeps_each_letter_with_its_vowels_and_marks() {
     for phrase in ["ผู้นำส่งข้อมูลที่นี่", "เซิร์ฟเวอร์ได้รับเลือกเป็นผู้นำ"]
     {

@@ -12,6 +12,7 @@ import type {
   MemberKind,
   MembershipView,
   Operation,
+  PairView,
   ReadMode,
   ReplicaView,
   RoleKind,
@@ -183,15 +184,25 @@ const OPERATIONS: Cases<Operation, string> = {
 };
 
 /**
- * Makes a key or value safe to embed in a sentence without changing the sentence's direction.
- * Bidirectional control characters are shown as code points, and right-to-left text is isolated.
+ * Returns a key or a value as every sentence and picture shows it. It is quoted if it is empty, or begins or ends with
+ * a space. It can't change the direction of the text around it: bidirectional control characters are shown as code
+ * points, and right-to-left text is isolated. The core's `src/sim/view/datum.rs` has the same rules for the log's cells.
  */
 export function datum(text: string): string {
-  const plain = text.replace(
-    /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
-    (turn) => `⟨U+${(turn.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}⟩`,
-  );
+  const quoted = text && text.trim() === text ? text : `“${text}”`;
+  const plain = quoted
+    // A browser would show a row of ordinary spaces as one.
+    .replace(/ (?= )/g, "\u00a0")
+    .replace(
+      /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
+      (turn) => `⟨U+${(turn.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}⟩`,
+    );
   return /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff]/.test(plain) ? `\u2068${plain}\u2069` : plain;
+}
+
+/** Returns a key and its value, such as “x = 1”. */
+export function assignmentText({ key, value }: PairView, sign = " = "): string {
+  return datum(key) + sign + datum(value);
 }
 
 export function answerText(answer: Answer): string {

@@ -6,16 +6,6 @@ export function notationText(short: string): string {
   return short.replaceAll(/(?<=^|, )no-op(?=$|[, ])/g, words.no_op);
 }
 
-/** Quotes a key or value that begins or ends with a space, which could not be seen otherwise. */
-export function withVisibleEnds(text: string): string {
-  return text.trim() === text ? text : `“${text}”`;
-}
-
-/** Does the same for the key and the values in a command. */
-export function withVisibleParts(command: string): string {
-  return command.replaceAll(/^[^=]+(?==|\?$)|(?<=[=→])[^→]+/g, withVisibleEnds);
-}
-
 /** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
 export function spaced(command: string): string {
   return notationText(command).replace("=", " = ");

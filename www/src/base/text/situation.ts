@@ -14,7 +14,7 @@ import type {
 } from "../../../pkg/raftarium.js";
 import { configurationOf, halvesOf } from "../wasm/membership.js";
 import { reachesMajority } from "../wasm/reach.js";
-import { datum, duration, listed, replicaName, replicaNames } from "./names.js";
+import { assignmentText, duration, listed, replicaName, replicaNames } from "./names.js";
 import { counted, joined, say } from "./say.js";
 
 export interface Situation {
@@ -119,7 +119,7 @@ export function waitOf(
 function entryName({ index, command }: EntryView): string {
   const put = command && "put" in command.operation ? command.operation.put : undefined;
   return put && put.key.length + put.value.length <= ASSIGNMENT_MAX
-    ? `${datum(put.key)} = ${datum(put.value)}`
+    ? assignmentText(put)
     : say(words.numbered_entry, { index });
 }
 

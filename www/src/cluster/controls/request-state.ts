@@ -5,7 +5,13 @@ import words from "../../../../src/text/en/form.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Answer, ClientView, Notice, Operation, View } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../base/text/events/notices.js";
-import { answerText, datum, operationText, replicaName } from "../../base/text/names.js";
+import {
+  answerText,
+  assignmentText,
+  datum,
+  operationText,
+  replicaName,
+} from "../../base/text/names.js";
 import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
@@ -174,5 +180,5 @@ function doingText(operation: Operation): unknown {
 
 /** Renders a key, or a key and its value. */
 function bold(key: string, value?: string) {
-  return html`<b>${value === undefined ? datum(key) : `${datum(key)} = ${datum(value)}`}</b>`;
+  return html`<b>${value === undefined ? datum(key) : assignmentText({ key, value })}</b>`;
 }

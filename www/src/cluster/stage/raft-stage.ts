@@ -5,6 +5,7 @@ import stageWords from "../../../../src/text/en/stage.json" with { type: "json" 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
+import { assignmentText } from "../../base/text/names.js";
 import { spokenKeys } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
 import { harmAt } from "../../model/describe/frame-picture.js";
@@ -366,7 +367,7 @@ export class RaftStage extends Part {
     const { pairs = [], note = [] } = replica?.store?.keys
       ? storeLines(replica, Number.POSITIVE_INFINITY)
       : {};
-    return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
+    return pairs.map((pair) => assignmentText(pair, "=")).concat(note);
   };
   readonly #drawnReplica = (id: number) => this.drawing?.scene.replicas[id - 1];
   readonly #place = (subject: Subject) => this.#stage?.place(subject);

@@ -17,6 +17,7 @@ import {
   answerText,
   clientName,
   count,
+  datum,
   operationText,
   remarked,
   replicaName,
@@ -221,9 +222,7 @@ function replicaSection({ id, a, b, ...rest }: ComparedReplica, left: string, ri
                 <th scope="row">${words.store}</th>
                 <td colspan="2">${words.the_same}</td>
               </tr>`
-            : store.map(({ key, a, b }) =>
-                line(`“${key}”`, a ?? words.not_there, b ?? words.not_there),
-              )
+            : store.map(({ key, a, b }) => line(datum(key), heldText(a), heldText(b)))
         }
         ${more > 0 ? html`<tr><th></th><td colspan="2">${counted(words.other_keys, more)}</td></tr>` : nothing}
       </tbody>
@@ -283,6 +282,10 @@ function answersSection({ told, same, more_told: more }: Comparison, a: string, 
     <p class="muted">
       ${more > 0 ? counted(words.others_differ, more) : ""} ${counted(words.are_the_same, same)}
     </p>`;
+}
+
+function heldText(value: string | undefined): string {
+  return value === undefined ? words.not_there : datum(value);
 }
 
 function outcomeText(outcome: ComparedAnswer | undefined): string {

@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import language from "../../../../src/text/en/language.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText } from "../../base/text/actions.js";
-import { replicaName, withoutStop } from "../../base/text/names.js";
+import { datum, replicaName, withoutStop } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { payloadOf, tagOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -56,10 +56,13 @@ function moveName(action: Action, { offers }: Task, origin: typeof BUILT_IN): st
   if ("request" in action) {
     const { operation, client = PERSON } = action.request;
     if ("get" in operation && client === PERSON) {
-      return say(words.move_read, { key: operation.get.key });
+      return say(words.move_read, { key: datum(operation.get.key) });
     }
     if ("put" in operation && client === PERSON) {
-      return say(words.move_save, { key: operation.put.key, value: operation.put.value });
+      return say(words.move_save, {
+        key: datum(operation.put.key),
+        value: datum(operation.put.value),
+      });
     }
   }
   return buttonName(action) ?? withoutStop(actionText(action));

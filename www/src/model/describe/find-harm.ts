@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import type { Simulation, TraceEvent, View, Violation } from "../../../pkg/raftarium.js";
 import { commandText } from "../../base/text/message-words.js";
-import { replicaName } from "../../base/text/names.js";
+import { assignmentText, datum, replicaName } from "../../base/text/names.js";
 import { spaced } from "../../base/text/notation.js";
 import { say } from "../../base/text/say.js";
 import { harmOf } from "../../base/wasm/load.js";
@@ -462,5 +462,7 @@ class Search {
 }
 
 function valueText(key: string, value: string | undefined): string {
-  return value === undefined ? say(words.no_value, { key }) : `${key} = ${value}`;
+  return value === undefined
+    ? say(words.no_value, { key: datum(key) })
+    : assignmentText({ key, value });
 }

@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, Notice, Simulation, View } from "../../../pkg/raftarium.js";
 import { commandText, outcomeText } from "../../base/text/message-words.js";
-import { clientName } from "../../base/text/names.js";
+import { clientName, datum } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Client, LogsSummary, Scene } from "../../picture/scene/scene.js";
@@ -104,9 +104,9 @@ function stateOf({ current }: ClientView, ending: Notice | undefined): Client["s
     const { operation } = current;
     const text =
       "get" in operation
-        ? say(words.card_reading, { key: operation.get.key })
+        ? say(words.card_reading, { key: datum(operation.get.key) })
         : "delete" in operation
-          ? say(words.card_deleting, { key: operation.delete.key })
+          ? say(words.card_deleting, { key: datum(operation.delete.key) })
           : say(words.card_saving, { command: commandText(operation) });
     return { kind: "waiting", text: `${text} …` };
   }

@@ -58,6 +58,28 @@ fn each_entry_of_a_log_has_a_short_description() {
 }
 
 #[test]
+fn a_command_shows_the_spaces_of_its_key_and_values_and_keeps_their_order() {
+    let mut world = led_by_r1();
+    let swap = ask(Operation::CompareAndSet {
+        key: "عمر".to_owned(),
+        expected: Some("25".to_owned()),
+        value: "26".to_owned(),
+    });
+    for action in [put("x ", "a → b"), put("a  b", "\u{202e}1"), swap] {
+        world.apply(action).expect("client 1 may ask");
+    }
+    world.run_until(1_000_000);
+    assert_eq!(
+        world.log_commands(R1, LogIndex(2), 3).expect("R1 is there"),
+        [
+            "“x ”=a → b",
+            "a\u{a0} b=⟨U+202E⟩1",
+            "\u{2068}عمر\u{2069}=25→26"
+        ]
+    );
+}
+
+#[test]
 fn a_configuration_is_shown_as_its_voters_and_a_joint_one_as_both_halves() {
     let commands_after = |voters| {
         let mut world = led_by_r1();

@@ -17,6 +17,7 @@ import {
   answerText,
   clientName,
   count,
+  datum,
   duration,
   entryText,
   rateText,
@@ -313,8 +314,8 @@ function pairs(view: ReplicaView, store: readonly PairView[]) {
             <tbody>
               ${store.map(
                 ({ key, value }) => html`<tr>
-                  <td class="mono">${key}</td>
-                  <td class="mono">${value}</td>
+                  <td class="mono">${datum(key)}</td>
+                  <td class="mono">${datum(value)}</td>
                 </tr>`,
               )}
             </tbody>

@@ -3,7 +3,7 @@
 import words from "../../../../../src/text/en/harm.json" with { type: "json" };
 import language from "../../../../../src/text/en/language.json" with { type: "json" };
 import stage from "../../../../../src/text/en/stage.json" with { type: "json" };
-import { replicaNames } from "../../../base/text/names.js";
+import { assignmentText, replicaNames } from "../../../base/text/names.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import type { Brush } from "../../../picture/canvas/brush.js";
 import { wrapped } from "../../../picture/canvas/lines.js";
@@ -84,7 +84,7 @@ export function panelText({ isOn, about, causes, scene, entries, harm, verdict }
 }
 
 function valueAt({ store }: Replica): string | undefined {
-  return store?.pairs.map(({ key, value }) => `${key} = ${value}`)[0];
+  return store?.pairs.map((pair) => assignmentText(pair))[0];
 }
 
 /** The rule's state is a word, because a drawn switch would invite a click. */

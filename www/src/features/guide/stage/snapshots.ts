@@ -1,5 +1,7 @@
 /** Finds what a lesson's snapshots hold, and the entries that they have replaced (§7). */
+
 import type { Simulation, View } from "../../../../pkg/raftarium.js";
+import { assignmentText } from "../../../base/text/names.js";
 import { inCopy, playedTo } from "../../../model/core/world/copies.js";
 import { slotOf } from "../../../model/describe/simulated-replicas.js";
 import type { Snapshot } from "../../../picture/scene/scene.js";
@@ -33,7 +35,7 @@ export function snapshotsIn(world: Simulation, { replicas }: View): (TakenSnapsh
         .map((command, at) => slotOf(codes[at] ?? 0, command));
       const term = copy.entry(replica, index)?.term ?? 0;
       const pairs = playedTo(copy, event).store(replica, MAX.keys + 1);
-      const values = pairs.map(({ key, value }) => `${key} = ${value}`).join(", ");
+      const values = pairs.map((pair) => assignmentText(pair)).join(", ");
       // A snapshot that was received has replaced none of this replica's entries.
       return pairs.length > MAX.keys
         ? undefined

@@ -4,7 +4,6 @@
  */
 
 import type { ReplicaView, Simulation, View } from "../../../../pkg/raftarium.js";
-import { withVisibleParts } from "../../../base/text/notation.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { endingIn } from "./details.js";
@@ -75,7 +74,7 @@ export class DetailCache {
       const count = keys.findLastIndex(isNew) + 1 - from;
       const texts = this.#see((world) => world.logCommands(replica, first + from, count));
       for (const [at, text] of texts.entries()) {
-        this.#commands.set(keys[from + at] ?? "", withVisibleParts(text));
+        this.#commands.set(keys[from + at] ?? "", text);
       }
     }
     return keys.map((key) => this.#commands.get(key) ?? "");

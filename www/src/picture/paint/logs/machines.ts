@@ -1,6 +1,6 @@
 /** Draws each replica's memory above its disk, and the write that is on its way from one to the other. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import { duration } from "../../../base/text/names.js";
+import { assignmentText, duration } from "../../../base/text/names.js";
 import { spaced } from "../../../base/text/notation.js";
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
@@ -188,7 +188,7 @@ function storeTexts({ pairs, keys }: Store): string[] {
   const textOf = (count: number) => {
     const shown = pairs.slice(0, count).sort((a, b) => KEY_ORDER(a.key, b.key));
     const more = keys > shown.length ? ", …" : "";
-    return shown.map(({ key, value }) => `${key} = ${value}`).join(", ") + more;
+    return shown.map((pair) => assignmentText(pair)).join(", ") + more;
   };
   return keys === 0 ? [words.empty] : [textOf(2), textOf(1), say(words.key_count, { count: keys })];
 }

@@ -6,7 +6,9 @@
  * has a dot at the match index and an arrow at the next index. A row that is being repaired has
  * the arrow, if it has room for a note that explains it.
  */
+
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { assignmentText } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { slotsOf } from "../../scene/logs.js";
@@ -218,7 +220,7 @@ function snapshotValues({ log, store }: Replica): string {
   const isKnown = store && store.applied === log?.snapshot && store.pairs.length === store.keys;
   return isKnown
     ? store.pairs
-        .map(({ key, value }) => `${key}=${value}`)
+        .map((pair) => assignmentText(pair, "="))
         .sort()
         .join(", ")
     : "";

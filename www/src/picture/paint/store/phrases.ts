@@ -2,17 +2,13 @@
 import stage from "../../../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../../../src/text/en/store.json" with { type: "json" };
 import { datum, replicaName, replicaSpans } from "../../../base/text/names.js";
-import { withVisibleEnds } from "../../../base/text/notation.js";
 import { say } from "../../../base/text/say.js";
 import type { StoresSummary, Version } from "../../scene/stores.js";
 import { LINKED_MAX } from "../layout.js";
 
-/** Returns a key or a value as it is shown. An empty one is quoted, so that it can be seen. */
+/** Returns a key or a value as it is shown, or the words for an absent value. */
 export function valueText(value: string | undefined): string {
-  if (value === undefined) {
-    return words.no_value;
-  }
-  return value === "" ? "“”" : datum(withVisibleEnds(value));
+  return value === undefined ? words.no_value : datum(value);
 }
 
 export function holderTexts({ holders, state }: Version, { total, down }: StoresSummary): string[] {
