@@ -56,8 +56,14 @@ pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
 
 /// Adds the internal field `text` to an error: its reason, for the page to translate.
 pub(super) fn with_text(error: JsValue, text: &Text) -> JsValue {
-    // If this fails, the page shows the English message.
-    let _ = give_text(Some(text)).and_then(|text| Reflect::set(&error, &"text".into(), &text));
+    with_words(error, "text", Some(text))
+}
+
+fn with_words(error: JsValue, field: &str, words: Option<&Text>) -> JsValue {
+    if words.is_some() {
+        // If this fails, the page does without the words.
+        let _ = give_text(words).and_then(|words| Reflect::set(&error, &field.into(), &words));
+    }
     error
 }
 
@@ -79,28 +85,26 @@ pub(super) fn not_followed(error: &ReplayError) -> JsValue {
 }
 
 /// Converts an error with a path. An error that names no field gets `whole`, the argument's name, as its
-/// path.
+/// path. The internal field `inForm` has the words for the user of a form.
 fn input_error(code: SimulationErrorCode, whole: &str, mut error: ScenarioError) -> JsValue {
     if error.path.is_empty() {
         error = error.within(whole);
     }
     let message = error.to_string();
     let thrown = throw(code, Some(error.path), message);
-    match error.cause {
-        Some(cause) => with_text(thrown, &cause),
-        None => thrown,
-    }
+    let thrown = with_words(thrown, "inForm", error.in_form.as_deref());
+    with_words(thrown, "text", error.cause.as_deref())
 }
 
 pub(super) fn refused(refused: impl Into<TimelineError>) -> JsValue {
     let refused = refused.into();
     let text = refused.text();
     let message = text.english();
-    match refused {
+    let thrown = match refused {
         TimelineError::Refused(Refused::Stopped(_)) => {
-            with_text(throw(SimulationErrorCode::Stopped, None, message), &text)
+            throw(SimulationErrorCode::Stopped, None, message)
         }
-        TimelineError::Refused(Refused::Invalid(error)) => action_error(error),
+        TimelineError::Refused(Refused::Invalid(error)) => return action_error(error),
         TimelineError::Beyond(_) => argument("to", &message),
         TimelineError::NoSuchBranch(_) | TimelineError::NotDeleted(_) => {
             argument("branch", &message)
@@ -108,8 +112,9 @@ pub(super) fn refused(refused: impl Into<TimelineError>) -> JsValue {
         TimelineError::NoSuchReplica(_) => argument("replica", &message),
         TimelineError::Name => argument("name", &message),
         TimelineError::Buckets => argument("buckets", &message),
-        _ => with_text(throw(SimulationErrorCode::Refused, None, message), &text),
-    }
+        _ => throw(SimulationErrorCode::Refused, None, message),
+    };
+    with_text(thrown, &text)
 }
 
 /// Creates a JavaScript `Error` with the fields of [`SimulationError`]. All the simulator's errors pass

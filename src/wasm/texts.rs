@@ -1,12 +1,12 @@
 //! Gives the page the core's sentences, as keys and arguments that it can translate.
 
 use raftarium::flaw::Flaw;
-use raftarium::sim::Tracing;
 use raftarium::sim::action::Action;
 use raftarium::sim::property::harm::{HarmReport, Party};
-use raftarium::sim::scenario::RuleName;
+use raftarium::sim::scenario::{RuleName, ScenarioError};
 use raftarium::sim::violation::Violation;
 use raftarium::sim::why::Explanation;
+use raftarium::sim::{Refused, Tracing};
 use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -70,7 +70,14 @@ impl Simulation {
         #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,
     ) -> Result<JsValue, JsValue> {
         let refused = self.world().refusal(&take_action(action)?);
-        give_text(refused.map(|refused| refused.text()).as_ref())
+        let reason = refused.map(|refused| match refused {
+            Refused::Invalid(ScenarioError {
+                in_form: Some(words),
+                ..
+            }) => *words,
+            other => other.text(),
+        });
+        give_text(reason.as_ref())
     }
 
     /// Returns the reason why breaking the named rule has no effect with the current protocol settings.

@@ -16,6 +16,8 @@ pub struct ScenarioError {
     pub place: Option<Place>,
     /// The error that caused this one, if its message can be translated. `fault` is then its English.
     pub cause: Option<Box<Text>>,
+    /// The mistake in words that need no path, if the user of a form on the page can make it.
+    pub in_form: Option<Box<Text>>,
 }
 
 /// A line and a column in a text.
@@ -46,6 +48,7 @@ impl ScenarioError {
             fault: fault.into(),
             place: None,
             cause: None,
+            in_form: None,
         }
     }
 
@@ -56,6 +59,13 @@ impl ScenarioError {
             cause: Some(cause.into()),
             ..error
         }
+    }
+
+    /// Adds the words for the user of a form.
+    #[must_use]
+    pub(crate) fn in_form(mut self, words: Text) -> Self {
+        self.in_form = Some(words.into());
+        self
     }
 
     /// Prefixes the error's path with the enclosing field `outer`.

@@ -28,6 +28,10 @@ impl NeedsNoOp {
         }
     }
 
+    fn error(self, path: &str) -> ScenarioError {
+        ScenarioError::new(path, self.to_string()).in_form(self.text())
+    }
+
     fn of_reads(reads: ReadMode) -> Option<Self> {
         (reads != ReadMode::Log {}).then_some(Self::Read)
     }
@@ -64,12 +68,12 @@ impl Scenario {
             return Ok(());
         }
         if let Some(feature) = NeedsNoOp::of_reads(self.protocol.reads) {
-            return Err(ScenarioError::new("protocol.reads", feature.to_string()));
+            return Err(feature.error("protocol.reads"));
         }
         for (number, timed) in self.actions.iter().enumerate() {
             if let Some(feature) = NeedsNoOp::of_action(&timed.action) {
                 let path = format!("actions[{number}].do.{}", timed.action.name());
-                return Err(ScenarioError::new(path, feature.to_string()));
+                return Err(feature.error(&path));
             }
         }
         Ok(())

@@ -57,6 +57,8 @@ pub enum Refused {
     /// No replica matches the target, or the only match is already used elsewhere in the same action. A
     /// replica cannot have a link to itself or be in two groups.
     NobodyFits(Target),
+    /// The action is a request to the leader, and no running replica leads.
+    NoLeader,
     /// The message has arrived, or was lost, or has never been sent.
     NoSuchMessage(MessageId),
     /// The message is already stopped: it is held explicitly, or waits in a clogged link or at a paused
@@ -102,6 +104,7 @@ impl Refused {
             Self::OnceAlone { replica } => sentence!(once_alone, replica),
             Self::NoSuchReplica(ReplicaId(id)) => sentence!(no_replica, id),
             Self::NobodyFits(target) => sentence!(no_match, target),
+            Self::NoLeader => sentence!(no_leader),
             Self::NoSuchMessage(MessageId(id)) => sentence!(no_message, id),
             Self::AlreadyHeld(MessageId(id)) => sentence!(already_held, id),
             Self::NotHeld(MessageId(id)) => sentence!(not_held, id),

@@ -143,7 +143,7 @@ fn leading(world: &World) -> Result<&Replica, Refused> {
         .leader()
         .and_then(|id| world.server(id).running())
         .map(|volatile| &volatile.replica)
-        .ok_or(Refused::NobodyFits(Target::Leader))
+        .ok_or(Refused::NoLeader)
 }
 
 fn must_change(world: &World, target: &Membership) -> Result<(), Refused> {

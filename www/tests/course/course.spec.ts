@@ -99,7 +99,10 @@ test("other settings are shown beside ours, and a malformed file says what is wr
   await expect(course.getByRole("columnheader", { name: "settings" })).toHaveCount(0);
   await course.getByRole("spinbutton", { name: "Heartbeat, ms" }).fill("1200");
   await course.getByRole("button", { name: "Run again" }).click();
-  await expect(course.getByRole("alert")).toContainText("heartbeat_ms: must be less than");
+  await expect(course.getByRole("spinbutton", { name: "Election timeout, ms" })).toHaveValue(
+    "1201",
+  );
+  await expect(course.getByRole("alert")).toHaveCount(0);
 });
 
 test("the built-in table is the command line's, and a row is watched as it was run", async ({
@@ -275,11 +278,15 @@ test("a test file and a recording are opened like a scenario", async ({ sharedPa
   await expect(cluster.getByRole("heading", { name: "Kept" })).toBeVisible();
   await expect(cluster.getByLabel("Seed", { exact: true })).toHaveValue("5");
   await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
-  // A recording cannot be replayed with another seed.
+  // A recording cannot be replayed with another seed, so the seed box starts its scenario again.
+  await call(cluster, (element) => element.open(element.controller.source, 6));
+  await expect(cluster.getByRole("alert")).toContainText("the recording is of seed 5, not 6");
   await openMenu(cluster, "Scenario:");
   await cluster.getByLabel("Seed", { exact: true }).fill("6");
   await cluster.getByLabel("Seed", { exact: true }).press("Enter");
-  await expect(cluster.getByRole("alert")).toContainText("the recording is of seed 5, not 6");
+  await expect.poll(() => call(cluster, (element) => element.seed)).toBe(6);
+  await expect(cluster.getByRole("heading", { name: "Kept" })).toBeVisible();
+  await expect(cluster.getByRole("alert")).toHaveCount(0);
 });
 
 for (const colorScheme of ["light", "dark"] as const) {

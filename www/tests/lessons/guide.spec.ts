@@ -140,7 +140,15 @@ test("a task is solved in whatever way, and says why not yet", async ({ page }) 
     await bar(cluster).getByRole("button", { name: "Crash" }).click();
   };
   await crash(1);
-  await bar(cluster).getByRole("textbox").fill("8");
+  // A value that is too long stays in its field, which says so.
+  const field = bar(cluster).getByRole("textbox");
+  await field.fill("v".repeat(5000));
+  await field.press("Enter");
+  await expect
+    .poll(() => field.evaluate((it: HTMLInputElement) => it.validationMessage))
+    .toMatch(/4096.*5000/);
+  await expect(field).toHaveValue("v".repeat(5000));
+  await field.fill("8");
   await bar(cluster).getByRole("button", { name: "Put" }).click();
   await expect(cluster.locator("raft-guide .not")).toContainText("Only one has crashed");
   await cluster.getByRole("button", { name: "Start again" }).click();

@@ -99,7 +99,7 @@ test("a picked file that is no scenario says what is wrong and where", async ({ 
   expect(await call(cluster, (element) => element.scenario)).toBe("first-election");
 
   await pick(cluster, '{ "replicas": 5, ');
-  await expect(cluster.getByRole("alert")).toContainText("line 1");
+  await expect(cluster.getByRole("alert")).toContainText(/“\w+\.json”.*line 1/);
   await pick(cluster, '{ "replicas": 52 }');
   await expect(cluster.getByRole("alert")).toContainText("replicas");
   const errors = await page.evaluate(

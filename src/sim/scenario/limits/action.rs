@@ -5,14 +5,17 @@
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sentence::sentence;
 
 use super::scenario::stopping_properties;
 use super::{
     DELAY_US_MAX, KEY_BYTES_MAX, NUMBER_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX,
-    apart, inside, rate, replica, size, within,
+    apart, inside, rate, replica, size, too_few_replicas, within,
 };
 use crate::scenario::action::{Action, Target};
 use crate::scenario::{ReadMode, ScenarioError};
+
+include!(concat!(env!("OUT_DIR"), "/refused.rs"));
 
 /// Checks the limits of an action in a world of this many replicas, spares included.
 ///
@@ -67,8 +70,16 @@ fn values(action: &Action, replicas: u16) -> Valid {
 /// Returns the first error found, with the path of its field inside the operation.
 pub fn validate_operation(operation: &Operation) -> Valid {
     let (key_max, value_max) = (KEY_BYTES_MAX as usize, VALUE_BYTES_MAX as usize);
-    let key = |path| size(path, operation.key().len(), 1..=key_max, "bytes");
-    let value = |path, value: &str| size(path, value.len(), 0..=value_max, "bytes");
+    let key = |path| {
+        let bytes = operation.key().len();
+        size(path, bytes, 1..=key_max, "bytes")
+            .map_err(|error| error.in_form(sentence!(key_size, limit = key_max, bytes)))
+    };
+    let value = |path, value: &str| {
+        let bytes = value.len();
+        size(path, bytes, 0..=value_max, "bytes")
+            .map_err(|error| error.in_form(sentence!(value_size, limit = value_max, bytes)))
+    };
     match operation {
         Operation::Put { value: new, .. } => {
             key("put.key")?;
@@ -124,8 +135,12 @@ fn request(client: Option<ClientId>, operation: &Operation, reads: Option<ReadMo
 /// Checks that all voters and learners exist, and that none is listed twice.
 fn membership(voters: &[ReplicaId], learners: &[ReplicaId], replicas: u16) -> Valid {
     let most = usize::from(replicas);
-    size("voters", voters.len(), 1..=most, "replicas")?;
-    size("learners", learners.len(), 0..=most, "replicas")?;
+    let too_few = |error: ScenarioError| error.in_form(too_few_replicas(replicas));
+    size("voters", voters.len(), 1..=most, "replicas").map_err(|error| match voters {
+        [] => error.in_form(sentence!(no_voter)),
+        _ => too_few(error),
+    })?;
+    size("learners", learners.len(), 0..=most, "replicas").map_err(too_few)?;
     let mut seen = Seen::new();
     for (role, ids) in [("voters", voters), ("learners", learners)] {
         for (place, &id) in ids.iter().enumerate() {
@@ -140,15 +155,16 @@ fn membership(voters: &[ReplicaId], learners: &[ReplicaId], replicas: u16) -> Va
 }
 
 fn partition(groups: &[Vec<Target>], replicas: u16) -> Valid {
-    size("groups", groups.len(), 1..=usize::from(replicas), "groups")?;
+    let count = |path: &str, number, things| {
+        size(path, number, 1..=usize::from(replicas), things).map_err(|error| match number {
+            0 => error,
+            _ => error.in_form(too_few_replicas(replicas)),
+        })
+    };
+    count("groups", groups.len(), "groups")?;
     let mut seen = Seen::new();
     for (group, targets) in groups.iter().enumerate() {
-        size(
-            &format!("groups[{group}]"),
-            targets.len(),
-            1..=usize::from(replicas),
-            "replicas",
-        )?;
+        count(&format!("groups[{group}]"), targets.len(), "replicas")?;
         for (place, target) in targets.iter().enumerate() {
             // A name such as "follower" may appear twice: it selects a different replica each time.
             let Target::Replica(id) = *target else {

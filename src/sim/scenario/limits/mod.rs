@@ -11,10 +11,13 @@ use std::ops::RangeInclusive;
 use litemap::LiteMap;
 pub(super) use raftarium_raft::NUMBER_MAX;
 use raftarium_raft::ReplicaId;
+use raftarium_sentence::{Text, sentence};
 
 pub use self::action::{validate_action, validate_operation};
 use super::ScenarioError;
 use super::action::Target;
+
+include!(concat!(env!("OUT_DIR"), "/refused.rs"));
 
 /// The longest delay, and the latest first tick: one minute.
 pub(super) const DELAY_US_MAX: u64 = 60_000_000;
@@ -46,10 +49,13 @@ pub(super) fn replica(path: &str, ReplicaId(id): ReplicaId, replicas: u16) -> Va
     if (1..=replicas).contains(&id) {
         return Ok(());
     }
-    Err(ScenarioError::new(
-        path,
-        format!("there is no replica {id}, only 1 to {replicas}"),
-    ))
+    let fault = format!("there is no replica {id}, only 1 to {replicas}");
+    Err(ScenarioError::new(path, fault).in_form(too_few_replicas(replicas)))
+}
+
+/// Tells the user of a form that a cluster of this size lacks a replica that the input names.
+pub(crate) fn too_few_replicas(replicas: u16) -> Text {
+    sentence!(too_few_replicas, count = replicas)
 }
 
 /// Checks that the two ends of a link are different replicas. Two names such as "leader" may later resolve to
@@ -83,7 +89,7 @@ pub(crate) fn clocks_together(
     let fault = format!(
         "all clocks together would tick {ticks} times in a second; the limit is {TICKS_PER_SECOND_MAX}"
     );
-    Err(ScenarioError::new(path, fault))
+    Err(ScenarioError::new(path, fault).in_form(sentence!(too_many_ticks)))
 }
 
 /// Checks that the rate of a clock is within its limits.

@@ -185,6 +185,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
       show(text !== undefined && isExercise(text) ? "learn" : "laboratory");
       // If the file could not be read, the element has already shown the reason.
       if (text !== undefined) {
+        cluster.controller.session.file = { name: first.name, text };
         cluster.open(text);
       }
     } else {

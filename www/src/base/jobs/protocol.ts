@@ -26,7 +26,13 @@ export type FromWorker =
   | { readonly kind: "started" }
   | { readonly kind: "progress"; readonly progress: unknown }
   | { readonly kind: "result"; readonly result: unknown }
-  | { readonly kind: "error"; readonly message: string; readonly isTrap: boolean };
+  | {
+      readonly kind: "error";
+      readonly message: string;
+      readonly isTrap: boolean;
+      /** The fields of a `SimulationError`, which the browser drops from an error that it passes on. */
+      readonly fields: object;
+    };
 
 /** Runs the job of that name. The types of the request are checked where the page sends it. */
 export async function runJob(

@@ -95,7 +95,8 @@ function workerRunner(worker: Worker, place: Place): Runner {
           } else if (data.kind === "result") {
             resolve(data.result);
           } else if (data.kind === "error") {
-            reject(new (data.isTrap ? WebAssembly.RuntimeError : Error)(data.message));
+            const error = new (data.isTrap ? WebAssembly.RuntimeError : Error)(data.message);
+            reject(Object.assign(error, data.fields));
           }
         };
         worker.onmessageerror = () => reject(new Error(words.worker_failed));

@@ -2,12 +2,23 @@
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import type { Text } from "../../../pkg/raftarium.js";
-import { errorText } from "../wasm/errors.js";
+import { errorText, isSimulationError } from "../wasm/errors.js";
 import { count } from "./names.js";
 import { counted, joined, say, worded } from "./say.js";
 
-/** Returns an error's message for display. The core adds `text` to refusals and to errors of links. */
+/** Returns the reason why a form or a control has failed. Its user has written no JSON, so the reason has no path. */
 export function shownError(error: unknown): string {
+  if (!isSimulationError(error)) {
+    return errorText(error);
+  }
+  if ("inForm" in error) {
+    return worded(error.inForm as Text);
+  }
+  return error.path && !("text" in error) ? words.not_accepted : sourceError(error);
+}
+
+/** Returns the mistake in a file, a tag or a link, with its path. The core adds `text` to refusals and to errors of links. */
+export function sourceError(error: unknown): string {
   return error instanceof Error && "text" in error ? worded(error.text as Text) : errorText(error);
 }
 

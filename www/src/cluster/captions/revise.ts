@@ -2,7 +2,7 @@
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
-import { shownError } from "../../base/text/failures.js";
+import { sourceError } from "../../base/text/failures.js";
 import { joined, say } from "../../base/text/say.js";
 import type { WrittenLesson } from "../../base/text/snippets.js";
 import { isLink, openLink } from "../../base/wasm/load.js";
@@ -37,7 +37,7 @@ export function revise(controller: Controller, text: string): Outcome {
     const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
     return { isOpen: true, message: joined("sentences", [words.opened, others]) };
   } catch (error) {
-    return { isOpen: false, message: say(words.not_opened, { reason: shownError(error) }) };
+    return { isOpen: false, message: say(words.not_opened, { reason: sourceError(error) }) };
   }
 }
 

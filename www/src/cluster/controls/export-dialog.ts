@@ -1,11 +1,13 @@
 /** The dialog “Export”, which saves the run, a picture, or the events of a time span. */
+
 import { css, html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import names from "../../../../src/text/en/exports.json" with { type: "json" };
 import type { ExportFormat, TraceProgress } from "../../../pkg/raftarium.js";
 import { exportFormats } from "../../base/text/exports.js";
-import { errorText } from "../../base/wasm/errors.js";
+import { shownError } from "../../base/text/failures.js";
+import { isSimulationError } from "../../base/wasm/errors.js";
 import { LAYOUTS } from "../../model/core/state.js";
 import { forASlice } from "../../model/core/world/slices.js";
 import type { Span } from "../../picture/canvas/time-scale.js";
@@ -246,8 +248,12 @@ export class RaftExportDialog extends Part {
     }
     this.#stop();
     const wanted = this.#wanted;
+    const fromUs = format === "history" ? 0 : span.from_us;
+    if (span.to_us <= fromUs) {
+      this.problem = words.span_is_empty;
+      return;
+    }
     try {
-      const fromUs = format === "history" ? 0 : span.from_us;
       this.progress = run.call("export", branch, fromUs, span.to_us);
       while (!this.progress.done) {
         // Yield so that the page can draw. A timer fires even in a background tab.
@@ -263,7 +269,9 @@ export class RaftExportDialog extends Part {
       closeMenuAround(this);
       controller.say(message);
     } catch (error) {
-      this.problem = errorText(error);
+      // The span is not empty, so the core can refuse its end only for the number of events.
+      const isTooLong = isSimulationError(error) && error.path === "to_us";
+      this.problem = isTooLong ? words.span_is_too_long : shownError(error);
     }
     this.progress = undefined;
   }

@@ -24,6 +24,7 @@ export async function openFile(file: File, controller: Controller): Promise<void
   if (text === undefined) {
     return;
   }
+  controller.session.file = { name: file.name, text };
   // If the core does not load, the element shows the reason.
   const kind = await loadCore().then(
     () => inputKind(text),

@@ -199,7 +199,7 @@ export class RaftScenarios extends Part {
     if (box.matches(":focus")) {
       closeMenuAround(this);
     }
-    this.controller.open(this.controller.source, seed);
+    this.controller.openWithSeed(seed);
   }
 
   #picked(event: Event) {

@@ -160,16 +160,23 @@ export class RaftCourse extends anyDocument(LitElement) {
     const set = (change: Partial<Choice>) => {
       this.choice = { ...choice, ...change } as DeepRequired<Choice>;
     };
-    const number = (label: string, name: "batch" | "window" | "hop_us", min: number, max: number) =>
-      numberField(label, choice[name], { min, max }, (value) => set({ [name]: value }));
-    const ms = (label: string, name: "heartbeat_ms" | "retry_ms" | "election_ms", min: number) =>
-      numberField(label, choice[name], { min, max: 5_000 }, (value) => set({ [name]: value }));
+    const number = (
+      label: string,
+      name: "retry_ms" | "batch" | "window" | "hop_us",
+      min: number,
+      max: number,
+    ) => numberField(label, choice[name], { min, max }, (value) => set({ [name]: value }));
+    // The heartbeat must stay below the election timeout, so the field that was not typed in gives way.
+    const setHeartbeat = (heartbeat_ms: number) =>
+      set({ heartbeat_ms, election_ms: Math.max(choice.election_ms, heartbeat_ms + 1) });
+    const setElection = (election_ms: number) =>
+      set({ election_ms, heartbeat_ms: Math.min(choice.heartbeat_ms, election_ms - 1) });
     return html`<div class="fields" role="group" aria-label=${words.settings_of_the_replicas}>
       ${choiceField(words.replication, choice.replication, REPLICATION, (replication) => set({ replication }))}
       ${choiceField(words.reads, choice.reads, READS, (reads) => set({ reads }))}
-      ${ms(words.heartbeat_ms, "heartbeat_ms", 10)}
-      ${ms(words.ask_again_ms, "retry_ms", 0)}
-      ${ms(words.election_after_ms, "election_ms", 20)}
+      ${numberField(words.heartbeat_ms, choice.heartbeat_ms, { min: 10, max: 4_999 }, setHeartbeat)}
+      ${number(words.ask_again_ms, "retry_ms", 0, 5_000)}
+      ${numberField(words.election_after_ms, choice.election_ms, { min: 20, max: 5_000 }, setElection)}
       ${number(words.entries_a_message, "batch", 1, 65_536)}
       ${number(words.window_messages, "window", 1, 1_024)}
       ${number(words.a_hop_takes, "hop_us", 0, 10_000_000)}

@@ -1,10 +1,13 @@
 /** The form for requests under the stage, and the actions that appear beside the selected object. */
+
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { Action, Notice, Operation } from "../../../pkg/raftarium.js";
-import { answerText, replicaName } from "../../base/text/names.js";
+import { shownError } from "../../base/text/failures.js";
+import { answerText, assignmentText, replicaName, sentence } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
+import { isSimulationError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { placeBeside } from "../../cluster/stage/menu/beside.js";
 import { type MenuItem, menuFor } from "../../cluster/stage/menu-items.js";
@@ -307,7 +310,8 @@ export class RaftGuideBar extends Part {
     if (!this.#typed) {
       this.#value = next ?? (hasAsked ? asked : undefined) ?? firstValueIn(this.#step?.task) ?? "1";
     }
-    const ofEarlier = next && say(words.value_saved, { value: `${KEY} = ${asked}` });
+    const ofEarlier =
+      next && say(words.value_saved, { value: assignmentText({ key: KEY, value: asked ?? "" }) });
     return html`<form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
       <b>${words.you}</b>
       <label><b>${KEY} =</b>
@@ -319,7 +323,9 @@ export class RaftGuideBar extends Part {
           .value=${this.#value}
           @input=${(event: Event) => {
             this.#typed = true;
-            this.#value = (event.target as HTMLInputElement).value;
+            const field = event.target as HTMLInputElement;
+            field.setCustomValidity("");
+            this.#value = field.value;
             this.requestUpdate();
           }}
         />
@@ -356,7 +362,18 @@ export class RaftGuideBar extends Part {
 
   readonly #submit = (event: SubmitEvent) => {
     event.preventDefault();
-    this.controller.ask({ put: { key: KEY, value: this.#value } }).catch(() => undefined);
+    const field = (event.target as HTMLFormElement).elements.namedItem("value") as HTMLInputElement;
+    const value = this.#value;
+    this.controller.ask({ put: { key: KEY, value } }).catch((error) => {
+      // The picture shows why a valid request got no answer.
+      if (isSimulationError(error) && error.code === "action") {
+        this.#typed = true;
+        this.#value = value;
+        this.requestUpdate();
+        field.setCustomValidity(sentence(shownError(error)));
+        field.reportValidity();
+      }
+    });
     this.#typed = false;
   };
 }

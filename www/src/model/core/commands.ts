@@ -284,7 +284,7 @@ export const COMMANDS = {
   newSeed: {
     ...named("new_seed"),
     run: (controller) => {
-      controller.open(controller.source, freshSeed());
+      controller.openWithSeed(freshSeed());
     },
   },
 } as const satisfies Record<string, Command>;

@@ -9,7 +9,7 @@ import { momentText } from "../../base/text/branches.js";
 import { withNotices } from "../../base/text/events/journal.js";
 import { isAlarming, noticeText, staleReadText } from "../../base/text/events/notices.js";
 import { diskFaultText, lossText, violationText } from "../../base/text/events/violations.js";
-import { shownError } from "../../base/text/failures.js";
+import { sourceError } from "../../base/text/failures.js";
 import { flawsText } from "../../base/text/flaws.js";
 import { sentence, sentenceCase } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
@@ -186,7 +186,7 @@ export class Presenter implements FrameSink {
     } else if (isSimulationError(error)) {
       // For example, a recorded action could not be applied. The world itself is unchanged.
       pace.pause();
-      const message = () => say(words.action_failed, { reason: sentenceCase(shownError(error)) });
+      const message = () => say(words.action_failed, { reason: sentenceCase(sourceError(error)) });
       store.fail({ ...failureOf(error), message });
     } else if (pace.playing || errorText(error) !== this.#lastError) {
       // Pausing requests another frame, which will probably fail in the same way. Report the error

@@ -1,6 +1,6 @@
 /** Opens links of the form `#story.1.…`. `STORY_CORE` must be loaded. */
 import words from "../../../../../src/text/en/editor.json" with { type: "json" };
-import { shownError } from "../../../base/text/failures.js";
+import { sourceError } from "../../../base/text/failures.js";
 import { say } from "../../../base/text/say.js";
 import { isStory, openStoryLink, STORY_CORE, unpackedFigure } from "../../../base/wasm/stories.js";
 
@@ -21,6 +21,6 @@ function opened(open: () => string): string {
   try {
     return STORY_CORE.enter(open);
   } catch (error) {
-    throw new Error(say(words.bad_link, { reason: shownError(error) }));
+    throw new Error(say(words.bad_link, { reason: sourceError(error) }));
   }
 }

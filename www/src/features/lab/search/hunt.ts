@@ -3,6 +3,7 @@
  * switch tabs during a search. One job runs at a time, in one worker, which leaves a CPU core to
  * the page. This file uses no Lit.
  */
+
 import words from "../../../../../src/text/en/search.json" with { type: "json" };
 import type {
   CertaintyReport,
@@ -15,14 +16,15 @@ import type {
   View,
 } from "../../../../pkg/raftarium.js";
 import { isAbort } from "../../../base/jobs/job-worker.js";
+import { shownError } from "../../../base/text/failures.js";
+import { replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
-import { errorText } from "../../../base/wasm/errors.js";
 import { freshSeed } from "../../../base/wasm/load.js";
 import type { Controller, SearchMode } from "../../../model/core/controller.js";
 import { labWorker } from "../lab-worker.js";
 import { type Failure, failuresIn, NOTICES_MAX } from "./failures.js";
 import { type Grafted, graft } from "./graft.js";
-import { condition, goalOf, needsSameMembers, type Question } from "./questions.js";
+import { condition, goalOf, missingReplica, needsSameMembers, type Question } from "./questions.js";
 
 export const faultNames = (): Record<FaultKind, string> => words.faults;
 /**
@@ -178,6 +180,14 @@ export class Hunt extends EventTarget {
     const searches = [search];
     this.turnTo(question ? "goal" : "break");
     this.searches[this.mode] = searches;
+    const missing = question && missingReplica(question, origin.view);
+    if (missing !== undefined) {
+      this.stop();
+      search.state = "stopped";
+      search.error = say(words.no_such_replica, { replica: replicaName(missing) });
+      this.#changed();
+      return;
+    }
     await this.#search(search);
     if (this.#job !== search || !search.report?.find) {
       return;
@@ -229,7 +239,7 @@ export class Hunt extends EventTarget {
         controller.showAs(search.grafted.isAlarm ? "spacetime" : "ring");
       }
     } catch (error) {
-      search.error = say(words.failed, { reason: errorText(error) });
+      search.error = say(words.failed, { reason: shownError(error) });
       this.goTo(search.origin.branch, search.origin.from);
     }
     this.#changed();
@@ -314,7 +324,7 @@ export class Hunt extends EventTarget {
     } catch (error) {
       job.state = "stopped";
       if (!isAbort(error)) {
-        job.error = say(words.failed, { reason: errorText(error) });
+        job.error = say(words.failed, { reason: shownError(error) });
       }
     }
     this.#changed();

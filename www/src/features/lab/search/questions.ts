@@ -119,6 +119,14 @@ export function goalOf({ conditions, join }: Question, { replicas }: View): Goal
   return first && !second ? first : { [join === "sequence" ? "then" : join]: goals };
 }
 
+/** Returns a replica that a question names and the cluster lacks. The question may come from a larger cluster. */
+export function missingReplica({ conditions }: Question, { replicas }: View): number | undefined {
+  return conditions
+    .filter(({ kind }) => words.conditions[kind].includes("{replica}"))
+    .map(({ replica }) => replica)
+    .find((id): id is number => id !== "any" && id > replicas.length);
+}
+
 /**
  * True if the goal counts a majority of the current members, so the search must not change the
  * membership.

@@ -10,7 +10,7 @@ import controls from "../../../../../../src/text/en/controls.json" with { type: 
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../../../src/text/en/logs.json" with { type: "json" };
 import { inLanguageOf } from "../../../../base/languages/languages.js";
-import { shownError } from "../../../../base/text/failures.js";
+import { sourceError } from "../../../../base/text/failures.js";
 import { say, worded } from "../../../../base/text/say.js";
 import { errorText } from "../../../../base/wasm/errors.js";
 import { type Recording, STORY_CORE, storyLink } from "../../../../base/wasm/stories.js";
@@ -248,7 +248,7 @@ export class RaftEditor extends LitElement {
     try {
       return { value: `${this.base}#${STORY_CORE.enter(() => storyLink(text))}` };
     } catch (error) {
-      return { refusal: say(words.no_link, { reason: shownError(error) }) };
+      return { refusal: say(words.no_link, { reason: sourceError(error) }) };
     }
   }
 
