@@ -233,3 +233,10 @@ export async function showAllActions(cluster: Locator): Promise<boolean> {
   }
   return hasMore;
 }
+
+/** Types a number into a field, and leaves the field. */
+export async function type(within: Locator, label: string, value: number): Promise<void> {
+  const field = within.getByRole("spinbutton", { name: label, exact: true });
+  await field.fill(String(value));
+  await field.press("Tab");
+}

@@ -1,11 +1,11 @@
 /** Two settings over the same seeds, and the warning about timeouts. */
 import { readFile } from "node:fs/promises";
 
-import type { Locator, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import type { CompareReport } from "../../pkg/raftarium.js";
 import { verdicts } from "../../src/features/lab/compare/wording.js";
 import { violations } from "../access/axe.js";
-import { call, expect, goTo, openPage, test, view } from "../cluster.js";
+import { call, expect, goTo, openPage, test, type, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
 async function openComparison(page: Page) {
@@ -18,11 +18,6 @@ async function openComparison(page: Page) {
   const part = cluster.locator("raft-comparison");
   const press = (name: string) => part.getByRole("button", { name }).first().press("Enter");
   return { cluster, part, press, show };
-}
-
-async function type(within: Locator, label: string, value: number): Promise<void> {
-  await within.getByLabel(label, { exact: true }).fill(String(value));
-  await within.getByLabel(label, { exact: true }).press("Tab");
 }
 
 test("longer timeouts cost time without a leader, and the worst seed can be watched", async ({
@@ -127,6 +122,26 @@ test("Enter compares what was typed, and a heartbeat that gave way is named", as
   await expect(part.locator(".verdict")).toContainText("B's heartbeat differs too");
   await expect(part.locator(".subject")).toContainText("30 ms to 60 ms");
   await expect(part.getByRole("img").nth(1)).toBeInViewport();
+});
+
+test("lease reads give way to a side without check quorum, and a reload keeps the settings and the results", async ({
+  page,
+}) => {
+  const { part, press } = await openComparison(page);
+  await part.getByText("Change the settings").click();
+  const b = part.getByRole("group", { name: "Settings B" });
+  await type(part, "Pairs of runs", 30);
+  await b.getByLabel("Reads").selectOption("lease");
+  await b.getByLabel("Check quorum").uncheck();
+  await expect(b.getByLabel("Reads")).toHaveValue("read_index");
+  await press("Compare A and B");
+  await expect(part.locator(".verdict")).not.toBeEmpty();
+  const findings = part.locator(".subject, .verdict, .counter, section");
+  const before = await findings.allTextContents();
+  await page.reload();
+  await expect.poll(() => findings.allTextContents()).toEqual(before);
+  await expect(part.getByLabel("Pairs of runs")).toHaveValue("30");
+  await expect(part.getByRole("status")).toHaveText("");
 });
 
 test("the verdict never sets a number against itself", () => {

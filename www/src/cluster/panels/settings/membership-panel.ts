@@ -5,16 +5,18 @@
 import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
-import { membershipText, replicaName } from "../../../base/text/names.js";
-import { say } from "../../../base/text/say.js";
+import { membershipText, replicaName, sentence } from "../../../base/text/names.js";
+import { say, worded } from "../../../base/text/say.js";
 import {
   configurationOf,
   type Place,
   placed,
   placeIn,
+  standingIn,
   type TargetMembers,
   targetMembersOf,
 } from "../../../base/wasm/membership.js";
+import type { State } from "../../../model/core/state.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
@@ -60,13 +62,27 @@ export class RaftMembershipPanel extends Part {
     `,
   ];
 
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    if (before.run !== after.run) {
+      this.#forget();
+    }
+  }
+
   override render() {
-    const view = this.controller.state.frame?.view;
+    const { run, frame } = this.controller.state;
+    const view = frame?.view;
     const membership = view && configurationOf(view);
     if (!view || !membership) {
       return nothing;
     }
     const draft = this.draft ?? targetMembersOf(membership);
+    const refusal = this.draft && run?.look((world) => world.refusal({ change_membership: draft }));
+    const hasOutsider = view.replicas.some(({ id }) => standingIn(membership, id) === "outsider");
+    const wayToMore = say(words.for_a_further_replica, {
+      field: words.extra_replicas_not_members,
+      button: words.restart,
+    });
     return html`
       <h2 id="heading">${words.membership}</h2>
       <p class="muted">${say(words.now, { membership: membershipText(membership) })}</p>
@@ -82,11 +98,13 @@ export class RaftMembershipPanel extends Part {
         </tbody>
       </table>
       <p>
-        <button class="primary" ?disabled=${this.draft === undefined} @click=${() => this.#change(draft)}>
+        <button class="primary" ?disabled=${this.draft === undefined || refusal !== undefined} @click=${() => this.#change(draft)}>
           ${words.change}
         </button>
         <button ?disabled=${this.draft === undefined} @click=${() => this.#forget()}>${words.reset}</button>
       </p>
+      <p class="warning" aria-live="polite" .textContent=${refusal ? sentence(worded(refusal)) : ""}></p>
+      ${hasOutsider ? nothing : html`<p class="muted">${wayToMore}</p>`}
     `;
   }
 

@@ -1,4 +1,5 @@
 /** The settings for Raft's extensions, the timeouts, and how snapshots are taken and sent. */
+
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
 import type {
@@ -15,6 +16,8 @@ import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
+import { TIMER_BOUNDS, type TimerName, withProtocol, withTimer } from "./fitted.js";
+import { shownSeed } from "./restart.js";
 import { shownTimingNote } from "./timing-note.js";
 
 const replicationNames = (): Record<ReplicationMode, string> => ({
@@ -33,12 +36,12 @@ export class RaftProtocolPanel extends Part {
       return nothing;
     }
     const { protocol, timing, snapshots } = view;
-    return html`${this.#protocol(protocol)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance(view.now_us)}`;
+    return html`${this.#protocol(protocol)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance()}`;
   }
 
   #protocol(protocol: DeepRequired<Protocol>) {
     const set = (change: Partial<Protocol>) => {
-      const changed = { ...protocol, ...change };
+      const changed = withProtocol<Protocol>(protocol, change);
       this.#attempt({ set_protocol: { replica: undefined, protocol: changed } });
     };
     const { reads } = protocol;
@@ -68,11 +71,7 @@ export class RaftProtocolPanel extends Part {
           (kibi) => set({ window_bytes: Math.round(kibi * 1024) }),
         )}
         ${choiceField(words.reads, readModeName(reads), readModeNames(), (name) =>
-          // Lease reads require check quorum.
-          set({
-            reads: readModeOf(name, drift),
-            check_quorum: protocol.check_quorum || name === "lease",
-          }),
+          set({ reads: readModeOf(name, drift) }),
         )}
         ${
           "lease" in reads
@@ -105,17 +104,18 @@ export class RaftProtocolPanel extends Part {
     const set = (change: Partial<Timers>) => {
       this.#attempt({ set_timing: { replica: undefined, timing: { ...timing, ...change } } });
     };
-    const field = (label: string, name: keyof Timers, min: number, max: number) =>
-      numberField(label, timing[name], { min, max }, (value) => set({ [name]: value }));
-    const { election_timeout_ticks_min: shortest, election_timeout_ticks_max: longest } = timing;
+    const field = (label: string, name: TimerName) =>
+      numberField(label, timing[name], TIMER_BOUNDS[name], (ticks) =>
+        set(withTimer(timing, name, ticks)),
+      );
     return html`
       <h2 id="timing">${words.timeouts}</h2>
       <p class="muted">${words.timeouts_about}</p>
       <div class="fields" role="group" aria-labelledby="timing">
-        ${field(words.heartbeat_every, "heartbeat_ticks", 1, shortest - 1)}
-        ${field(words.ask_again_after, "retry_ticks", 0, 10_000)}
-        ${field(words.election_shortest, "election_timeout_ticks_min", timing.heartbeat_ticks + 1, longest)}
-        ${field(words.election_longest, "election_timeout_ticks_max", shortest, 10_000)}
+        ${field(words.heartbeat_every, "heartbeat_ticks")}
+        ${numberField(words.ask_again_after, timing.retry_ticks, { max: 10_000 }, (retry_ticks) => set({ retry_ticks }))}
+        ${field(words.election_shortest, "election_timeout_ticks_min")}
+        ${field(words.election_longest, "election_timeout_ticks_max")}
       </div>
       ${shownTimingNote(this.controller.state)}
       <p ?hidden=${!this.controller.offers("comparison")}>
@@ -143,16 +143,12 @@ export class RaftProtocolPanel extends Part {
     `;
   }
 
-  #chance(nowUs: number) {
-    const { run, seed: first = 0 } = this.controller;
-    const seed = run?.latest(nowUs, (action) =>
-      "reseed" in action ? action.reseed.seed : undefined,
-    );
+  #chance() {
     return html`
       <h2>${words.chance}</h2>
       <p class="muted">${words.chance_about}</p>
       <div class="fields">
-        ${numberField(words.seed_from_here, seed ?? first, { max: Number.MAX_SAFE_INTEGER }, (seed) => this.#attempt({ reseed: { seed } }))}
+        ${numberField(words.seed_from_here, shownSeed(this.controller) ?? 0, { max: Number.MAX_SAFE_INTEGER }, (seed) => this.#attempt({ reseed: { seed } }))}
       </div>
     `;
   }

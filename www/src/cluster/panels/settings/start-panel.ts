@@ -1,29 +1,42 @@
 /**
  * The settings that take effect only on a restart: the size of the cluster, its ticks, and a rule
- * to break.
+ * to break. A restart keeps the settings of the other panels.
  */
+
 import { css, html, nothing } from "lit";
+import failures from "../../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
-import type { Flaw, Scenario, Timing } from "../../../../pkg/raftarium.js";
+import type { Flaw } from "../../../../pkg/raftarium.js";
 import { flawTitle } from "../../../base/text/flaws.js";
-import type { DeepRequired } from "../../../base/wasm/load.js";
+import { say } from "../../../base/text/say.js";
 import { COMMANDS } from "../../../model/core/commands.js";
 import { delaysOf } from "../../../model/core/settings.js";
+import type { State } from "../../../model/core/state.js";
 import { commandButton } from "../../ui/command-button.js";
 import { choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
+import { restart, withFlaws, withShownSettings } from "./restart.js";
 import { timingNote } from "./timing-note.js";
 
 /** The largest cluster, its spares included. */
 const REPLICAS_MAX = 51;
 
+interface Draft {
+  readonly replicas?: number;
+  readonly spares?: number;
+  readonly tick_us?: number;
+  readonly flaws?: readonly Flaw[];
+}
+
 export class RaftStartPanel extends Part {
-  static override properties = { draft: { state: true } };
-  static override readonly draws = ["run", "shipped", "undoable"] as const;
+  static override properties = { draft: { state: true }, refusal: { state: true } };
+  static override readonly draws = ["run", "frame", "shipped", "undoable"] as const;
   /** The settings that the user has changed for the next restart. */
-  declare private draft: Partial<Scenario> | undefined;
+  declare private draft: Draft | undefined;
+  /** The reason why the cluster did not start. */
+  declare private refusal: (() => string) | undefined;
 
   static override styles = [
     shared,
@@ -39,41 +52,36 @@ export class RaftStartPanel extends Part {
         margin-block: 0.25rem;
         cursor: pointer;
       }
+      .fields {
+        align-items: end;
+      }
       .buttons + h2 {
         margin-top: 0.75rem;
       }
     `,
   ];
 
-  override stateChanged(...change: Parameters<Part["stateChanged"]>): void {
-    super.stateChanged(...change);
-    if (change[0].run !== change[1].run) {
-      this.draft = undefined;
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    if (before.run !== after.run) {
+      this.#forget();
     }
   }
 
   override render() {
-    const { controller } = this;
-    const { run, shipped } = controller.state;
-    if (!run) {
+    const { controller, draft = {} } = this;
+    const { run, frame } = controller.state;
+    if (!run || !frame) {
       return nothing;
     }
-    const wanted = { ...run.scenario, ...this.draft } as DeepRequired<Scenario>;
-    const { replicas, spares, timing, flaw } = wanted;
-    const set = (change: Partial<Scenario>) => {
-      this.draft = { ...this.draft, ...change };
+    const { view } = frame;
+    const { replicas = run.scenario.replicas, spares = run.scenario.spares } = draft;
+    const { tick_us = run.scenario.timing.tick_us, flaws = view.flaws } = draft;
+    const timing = { ...run.scenario.timing, ...view.timing, tick_us };
+    const start = () => {
+      const scenario = withFlaws(withShownSettings(run.scenario, view), view, flaws);
+      this.refusal = restart(controller, { ...scenario, replicas, spares, timing });
     };
-    const ticks = (label: string, name: keyof Timing, min: number, max: number) =>
-      numberField(label, timing[name], { min, max }, (value) =>
-        set({ timing: { ...timing, [name]: value } }),
-      );
-    const { election_timeout_ticks_min: shortest, election_timeout_ticks_max: longest } = timing;
-    const flaws: Record<string, string> = { "": words.none };
-    for (const { flaw: broken } of shipped) {
-      if (broken) {
-        flaws[broken] = flawTitle(broken);
-      }
-    }
     return html`
       <p class="buttons">
         ${commandButton(COMMANDS.undoSetting, controller)}
@@ -81,49 +89,48 @@ export class RaftStartPanel extends Part {
       <h2>${words.restart_with_other_settings}</h2>
       <p class="muted">${words.restart_about}</p>
       <div class="fields">
-        ${numberField(words.replicas, replicas, { min: 1, max: REPLICAS_MAX - spares }, (value) =>
-          set({ replicas: value }),
-        )}
+        ${numberField(words.replicas, replicas, { min: 1, max: REPLICAS_MAX - spares }, (replicas) => this.#set({ replicas }))}
+        ${numberField(words.extra_replicas_not_members, spares, { max: REPLICAS_MAX - replicas }, (spares) => this.#set({ spares }))}
       </div>
       <details>
       <summary>${words.restart_more}</summary>
       <div class="fields">
-        ${numberField(
-          words.extra_replicas_not_members,
-          spares,
-          { max: REPLICAS_MAX - replicas },
-          (value) => set({ spares: value }),
-        )}
-        ${numberField(
-          words.tick_ms,
-          timing.tick_us / 1000,
-          { min: 0.1, max: 10_000, step: "any" },
-          (ms) => set({ timing: { ...timing, tick_us: Math.round(ms * 1000) } }),
-        )}
-        ${ticks(words.heartbeat_every_ticks, "heartbeat_ticks", 1, shortest - 1)}
-        ${ticks(words.election_timeout_from_ticks, "election_timeout_ticks_min", timing.heartbeat_ticks + 1, longest)}
-        ${ticks(words.election_timeout_to_ticks, "election_timeout_ticks_max", shortest, 10_000)}
-        ${choiceField(words.bug_on_purpose, flaw ?? "", flaws, (name) =>
-          set({ flaw: name === "" ? undefined : (name as Flaw) }),
-        )}
+        ${numberField(words.tick_ms, tick_us / 1000, { min: 0.1, max: 10_000, step: "any" }, (ms) => this.#set({ tick_us: Math.round(ms * 1000) }))}
+        ${this.#flawField(flaws)}
       </div>
-      ${timingNote(timing, delaysOf(run, run.scenario))}
+      ${timingNote(timing, delaysOf(run, view))}
       </details>
       <p class="buttons">
-        <button class="primary" ?disabled=${this.draft === undefined} @click=${() => this.#start(wanted)}>
-          ${words.restart}
-        </button>
+        <button class="primary" @click=${start}>${words.restart}</button>
         <button ?disabled=${this.draft === undefined} @click=${() => this.#forget()}>${words.reset}</button>
       </p>
+      <p class="warning" aria-live="polite" .textContent=${this.refusal?.() ?? ""}></p>
     `;
   }
 
-  #start(wanted: Scenario) {
-    // The narration names the replicas and times of its own settings.
-    this.controller.open({ ...wanted, story: "" }, this.controller.seed);
+  /** Renders the choice of one flaw. Several planted flaws get one line together. */
+  #flawField(flaws: readonly Flaw[]) {
+    const chosen = flaws.join();
+    const titles: Record<string, string> = { "": words.none };
+    if (flaws.length > 1) {
+      titles[chosen] = say(failures.flaws_text, { count: flaws.length });
+    }
+    const shipped = this.controller.state.shipped.flatMap(({ flaw }) => flaw ?? []);
+    for (const flaw of [...shipped, ...flaws]) {
+      titles[flaw] = flawTitle(flaw);
+    }
+    return choiceField(words.bug_on_purpose, chosen, titles, (name) =>
+      this.#set({ flaws: name === "" ? [] : [name as Flaw] }),
+    );
+  }
+
+  #set(change: Draft) {
+    this.draft = { ...this.draft, ...change };
+    this.refusal = undefined;
   }
 
   #forget() {
     this.draft = undefined;
+    this.refusal = undefined;
   }
 }

@@ -2,6 +2,7 @@
  * The settings panel for the background workload: the request rate, the number of clients, the
  * share of reads and the number of keys.
  */
+
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
 import type { Workload } from "../../../../pkg/raftarium.js";
@@ -11,6 +12,7 @@ import { numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
+import { withWorkload } from "./fitted.js";
 
 export class RaftWorkloadPanel extends Part {
   static override readonly draws = ["frame"] as const;
@@ -25,7 +27,7 @@ export class RaftWorkloadPanel extends Part {
       return nothing;
     }
     const set = (change: Partial<Workload>) => {
-      this.controller.attempt({ set_workload: { workload: { ...workload, ...change } } });
+      this.controller.attempt({ set_workload: { workload: withWorkload(workload, change) } });
       this.requestUpdate();
     };
     return html`

@@ -1,4 +1,5 @@
 /** The fields of a comparison: its situation, and the settings of both sides. */
+
 import { html } from "lit";
 import words from "../../../../../src/text/en/experiment.json" with { type: "json" };
 import settings from "../../../../../src/text/en/settings.json" with { type: "json" };
@@ -6,13 +7,16 @@ import type { Protocol } from "../../../../pkg/raftarium.js";
 import { duration } from "../../../base/text/names.js";
 import { driftOf, readModeName, readModeNames, readModeOf } from "../../../base/text/read-modes.js";
 import { joined, say } from "../../../base/text/say.js";
+import {
+  TIMER_BOUNDS,
+  type TimerName,
+  withProtocol,
+  withTimer,
+} from "../../../cluster/panels/settings/fitted.js";
 import { timingNote } from "../../../cluster/panels/settings/timing-note.js";
 import { checkField, choiceField, numberField } from "../../../cluster/ui/fields.js";
 import { type Ground, type Plan, SECONDS_MAX, SIDE_NAMES, SIDES, type Tuning } from "./plan.js";
 import { heartbeatText, replicationNames } from "./wording.js";
-
-/** The longest election timeout that the core allows, in ticks. */
-const TICKS_MAX = 10_000;
 
 export function planForm(
   plan: Plan,
@@ -63,72 +67,32 @@ export function planForm(
   `;
 }
 
-/**
- * Renders the fields for the timers. A typed value is kept and the other timers are adjusted to
- * fit, so the fields can be filled in any order.
- */
 function timerFields({ timing, protocol }: Tuning, tickUs: number, tune: (tuning: Tuning) => void) {
-  const {
-    heartbeat_ticks: beat,
-    election_timeout_ticks_min: from,
-    election_timeout_ticks_max: to,
-  } = timing;
-  const { min, max } = Math;
   const ms = (ticks: number) => (ticks * tickUs) / 1000;
-  const field = (
-    label: string,
-    ticks: number,
-    least: number,
-    timers: (typed: number) => Record<"beat" | "from" | "to", number>,
-  ) =>
-    numberField(
+  const field = (label: string, name: TimerName) => {
+    const { min, max } = TIMER_BOUNDS[name];
+    return numberField(
       label,
-      ms(ticks),
-      { min: ms(least), max: ms(TICKS_MAX - 1), step: ms(1) },
-      (typed) => {
-        const adjusted = timers(Math.round(typed / ms(1)));
-        tune({
-          protocol,
-          timing: {
-            ...timing,
-            heartbeat_ticks: adjusted.beat,
-            election_timeout_ticks_min: adjusted.from,
-            election_timeout_ticks_max: adjusted.to,
-          },
-        });
-      },
+      ms(timing[name]),
+      { min: ms(min), max: ms(max), step: ms(1) },
+      (typed) => tune({ protocol, timing: withTimer(timing, name, Math.round(typed / ms(1))) }),
     );
+  };
   return [
-    field(words.timeout_from, from, 2, (it) => ({
-      beat: min(beat, it - 1),
-      from: it,
-      to: max(to, it),
-    })),
-    field(words.timeout_to, to, 2, (it) => ({
-      beat: min(beat, it - 1),
-      from: min(from, it),
-      to: it,
-    })),
-    field(words.heartbeat, beat, 1, (it) => ({
-      beat: it,
-      from: max(from, it + 1),
-      to: max(to, it + 1),
-    })),
+    field(words.timeout_from, "election_timeout_ticks_min"),
+    field(words.timeout_to, "election_timeout_ticks_max"),
+    field(words.heartbeat, "heartbeat_ticks"),
   ];
 }
 
 function protocolFields({ timing, protocol }: Tuning, tune: (tuning: Tuning) => void) {
-  const set = (change: Protocol) => tune({ timing, protocol: { ...protocol, ...change } });
+  const set = (change: Protocol) => tune({ timing, protocol: withProtocol(protocol, change) });
   return [
     choiceField(settings.entries_go_to, protocol.replication, replicationNames(), (replication) =>
       set({ replication }),
     ),
     choiceField(settings.reads, readModeName(protocol.reads), readModeNames(), (name) =>
-      // Lease reads require check quorum.
-      set({
-        reads: readModeOf(name, driftOf(protocol.reads)),
-        check_quorum: protocol.check_quorum || name === "lease",
-      }),
+      set({ reads: readModeOf(name, driftOf(protocol.reads)) }),
     ),
     checkField(settings.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote })),
     checkField(settings.check_quorum, protocol.check_quorum, (check_quorum) =>

@@ -1,15 +1,17 @@
 /**
  * The instrument that compares two settings over the same seeds. It shows the form and the results.
  */
+
 import { html, type LitElement, nothing } from "lit";
 import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../../src/text/en/experiment.json" with { type: "json" };
 import type { CompareOrder, CompareReport, Recording } from "../../../../pkg/raftarium.js";
 import { isAbort } from "../../../base/jobs/job-worker.js";
+import { shownError } from "../../../base/text/failures.js";
 import { duration } from "../../../base/text/names.js";
 import { count, counted, recorded, say } from "../../../base/text/say.js";
 import { timingWarning } from "../../../base/text/timing.js";
-import { errorText } from "../../../base/wasm/errors.js";
+import { acrossReload } from "../../../cluster/ui/across-reload.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { panel } from "../../../cluster/ui/styles/panel.css.js";
@@ -96,6 +98,11 @@ export class RaftComparison extends Part {
   }
 
   protected override willUpdate(): void {
+    if (!this.hasUpdated && this.controller.fillsWindow) {
+      const kept = acrossReload("comparison.1", () => ({ plan: this.plan, results: this.results }));
+      this.plan = kept?.plan ?? this.plan;
+      this.results = kept?.results;
+    }
     if (this.#home?.guest !== this.controller.run) {
       this.#home = undefined;
     }
@@ -280,7 +287,7 @@ export class RaftComparison extends Part {
   #fail(error: unknown): void {
     if (!isAbort(error)) {
       this.#stop();
-      this.status = say(words.failed, { reason: errorText(error) });
+      this.status = say(words.failed, { reason: shownError(error) });
     }
   }
 
@@ -371,8 +378,8 @@ function branchOf({ branches }: State): string {
  */
 function isOutdated(results: Results, plan: Plan, ground: Ground | undefined): boolean {
   return (
-    results.plan !== plan ||
-    JSON.stringify(results.ground.situation) !== JSON.stringify(ground?.situation)
+    JSON.stringify([results.plan, results.ground.situation]) !==
+    JSON.stringify([plan, ground?.situation])
   );
 }
 

@@ -1,4 +1,5 @@
 /** One switch for each rule that can be broken while the world runs, and for each variant. */
+
 import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import controls from "../../../../../src/text/en/controls.json" with { type: "json" };
@@ -9,6 +10,7 @@ import { remarked, replicaNames } from "../../../base/text/names.js";
 import { joined, say, worded } from "../../../base/text/say.js";
 import { variants } from "../../../base/wasm/load.js";
 import { hasBug } from "../../../base/wasm/rules.js";
+import { restart, withShownSettings } from "../../../cluster/panels/settings/restart.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { panel } from "../../../cluster/ui/styles/panel.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
@@ -157,22 +159,23 @@ export class RaftFlaws extends Part {
   }
 
   /** Starts the run again with or without a variant. The other rules keep their replicas. */
-  #restart(name: string, isOn: boolean, { flaws }: View): void {
-    const { run, seed } = this.controller;
-    if (run) {
-      const others = (run.scenario.rules ?? []).filter(
+  #restart(name: string, isOn: boolean, view: View): void {
+    const { controller } = this;
+    if (controller.run) {
+      const first = controller.run.scenario;
+      const shown = withShownSettings(first, view);
+      const others = (shown.rules ?? []).filter(
         (rule) => (typeof rule === "string" ? rule : rule.name) !== name,
       );
-      const { replicas, timing, flaw: first } = run.scenario;
       // Timers that never expire suit only the recorded actions of a table, which a new cluster lacks.
-      const isScripted = timing.election_timeout_ticks_min >= FROZEN_TICKS;
-      const scenario = isScripted ? { replicas } : run.scenario;
-      this.controller.open(
-        { ...scenario, story: "", rules: isOn ? [...others, name] : others },
-        seed,
-      );
-      for (const flaw of flaws.filter((flaw) => isScripted || flaw !== first)) {
-        this.#set(flaw, true);
+      const isScripted = first.timing.election_timeout_ticks_min >= FROZEN_TICKS;
+      const scenario = isScripted ? { replicas: first.replicas, flaw: shown.flaw } : shown;
+      const refusal = restart(controller, {
+        ...scenario,
+        rules: isOn ? [...others, name] : others,
+      });
+      if (refusal) {
+        controller.say(refusal());
       }
     }
     this.requestUpdate();
