@@ -312,7 +312,10 @@ test("another seed tells its command, unless the page opens it", async ({ page }
     { seed: 2 },
     { seed: 3, failure: "n1 ended", again: "judge --seed 3" },
   ];
-  await open(page, { ...longRun(10), seed: 1, campaign });
+  const findings: Run["findings"] = [{ topic: "answers", status: "shown", text: "30 requests" }];
+  await open(page, { ...longRun(10), seed: 1, campaign, findings });
+  // The findings count the requests of all seeds.
+  await expect(page.locator(".verdict")).toContainText(/In all 3 runs.*30 requests/s);
   const strip = page.getByRole("slider", { name: "3 runs, 1 failed" });
   await page.evaluate(() => {
     const take = (event: Event) => {

@@ -95,6 +95,7 @@ export function verdict(run: Run) {
   const name = test
     ? say(words.test_named, { name: test.name })
     : seed !== undefined && say(words.seed, { seed });
+  const isSummed = run.campaign.length > 1 && Boolean(run.findings?.length);
   return html`<div class="verdict">
     <p class="source">
       <span class="muted">${run.source}${name ? ` · ${name}` : ""}</span>
@@ -103,6 +104,7 @@ export function verdict(run: Run) {
     <h2>${withCode(title)}</h2>
     <p class="what">${withCode(what)}</p>
     ${test && testAndRule(test)}
+    ${isSummed ? html`<p class="muted">${say(words.in_all_runs, { runs: count(run.campaign.length) })}</p>` : nothing}
     ${findingsTable(run.findings)} ${costsTable(run.costs)}
     ${run.notes.slice(0, run.caveat_count ?? 0).map((note) => html`<p class="card caveat">${stopped(note, run)}</p>`)}
     <slot></slot>
