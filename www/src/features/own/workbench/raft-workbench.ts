@@ -183,11 +183,8 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
       if (file.size > CODE_BYTES_MAX) {
         throw new Error(words.code_too_long);
       }
-      const code = await fileText(file);
-      if (code.includes("\0")) {
-        throw new Error(say(words.not_code, { file: file.name }));
-      }
-      this.#openDraft({ name: this.#drafts.freeName(file.name), code, faults: FAULTS, stage });
+      const name = this.#drafts.freeName(file.name);
+      this.#openDraft({ name, code: await fileText(file), faults: FAULTS, stage });
     });
   }
 
