@@ -97,6 +97,10 @@ export class Attempt {
     this.#playback.forgetTries(this.#step?.task !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     this.#playback.run?.look((world) => world.pursue(goals, fromUs));
+    const solved = this.#school.finalAnswerAt(this.#state?.place);
+    if (solved !== undefined && !this.#state?.guessed) {
+      this.#change({ guessed: true, recalled: true, solved });
+    }
   }
 
   /** Cancels the timer and the queued moves. */
@@ -293,21 +297,29 @@ export class Attempt {
     if (task.guess) {
       this.#change({ guessed: true, notYet: undefined });
       if (!state.place?.blind) {
-        const { ruling, at_us } = this.#step ?? {};
-        const wrong =
-          ruling && wrongIn(question, state.chosen) && actAgainst(this.#controller, ruling);
-        this.#verdictUs = wrong?.endUs ?? task.until_us;
-        const stamp = stampAt(this.#controller, this.#verdictUs);
-        this.#change({ phase: "showing", outcome: wrong?.text, stamp });
-        this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
-        if (this.#controller.platform.prefersStillness() || this.#verdictUs === at_us) {
-          this.skipToVerdict();
-        }
+        this.showOutcome();
       }
     } else {
       const wrong = wrongIn(question, state.chosen);
       this.#change(wrong ? { notYet: wrong.why ?? (() => lessons.try_another) } : { solved: true });
       this.#handIn();
+    }
+  }
+
+  /** Plays what follows a prediction. The world must be at the moment of the question. */
+  showOutcome(): void {
+    const { task, ruling, at_us } = this.#step ?? {};
+    if (!task?.guess) {
+      return;
+    }
+    const isWrong = wrongIn(task.guess, this.#state?.chosen ?? []);
+    const wrong = ruling && isWrong && actAgainst(this.#controller, ruling);
+    this.#verdictUs = wrong?.endUs ?? task.until_us;
+    const stamp = stampAt(this.#controller, this.#verdictUs);
+    this.#change({ phase: "showing", outcome: wrong?.text, stamp });
+    this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
+    if (this.#controller.platform.prefersStillness() || this.#verdictUs === at_us) {
+      this.skipToVerdict();
     }
   }
 
@@ -375,7 +387,9 @@ export class Attempt {
       return;
     }
     const [next, ...rest] = this.#toShow;
-    if (task.guess) {
+    if (state.recalled) {
+      this.#change({ phase: "waiting" });
+    } else if (task.guess) {
       const wrong = wrongIn(task.guess, state.chosen);
       this.#change({ phase: "waiting", solved: !wrong, notYet: wrong?.why });
     } else if (next) {

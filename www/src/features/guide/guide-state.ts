@@ -133,6 +133,8 @@ export interface GuideState {
    * question.
    */
   readonly guessed: boolean;
+  /** True if a question of the exam was answered on an earlier visit. Only its verdict is known, and not the choices. */
+  readonly recalled?: boolean;
   /**
    * True if the task's goal was reached, and only because a rule of Raft is broken on purpose.
    * Until `solved` is true, the user is then asked which rule should have prevented that outcome.

@@ -12,6 +12,7 @@ import type { GuideListener } from "../../model/core/modules.js";
 import type { Frame } from "../../model/core/session.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Attempt } from "./attempt.js";
+import { EXAM } from "./course/course.js";
 import { School } from "./course/school.js";
 import { Homework } from "./exercise/homework.js";
 import type { GuideState, Place } from "./guide-state.js";
@@ -193,10 +194,17 @@ export class Guide implements GuideListener {
     return this.school.stepFrom(this.#state?.place, at, by);
   }
 
-  /** Plays the shown step again. Its text stays, since the learner has seen the outcome. */
+  /**
+   * Plays the shown step again. Its text stays, since the learner has seen the outcome. In the exam a
+   * revealed answer stays too, and only its outcome is played.
+   */
   again(): void {
-    if (this.#state) {
-      this.#playStep(this.#state.at, this.#state.textUs === undefined);
+    const state = this.#state;
+    if (state?.guessed && state.place?.chapter === EXAM && !state.place.blind) {
+      this.#playback.goTo(this.#playback.endUs(state.at));
+      this.#attempt.showOutcome();
+    } else if (state) {
+      this.#playStep(state.at, state.textUs === undefined);
     }
   }
 
@@ -247,7 +255,8 @@ export class Guide implements GuideListener {
     // count.
     const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
     const hidesStage = this.#state && this.school.hidesStageAt(this.#state);
-    if (isGraded || hidesStage || this.#controller.platform.prefersStillness()) {
+    const isAnswered = this.school.finalAnswerAt(this.#state?.place) !== undefined;
+    if (isGraded || hidesStage || isAnswered || this.#controller.platform.prefersStillness()) {
       this.#arrive(at);
     } else {
       const holdsText = this.#state?.place && !keepsText;

@@ -73,6 +73,7 @@ export const FRESH = {
   chosen: [],
   shown: false,
   guessed: false,
+  recalled: false,
   reached: false,
   ended: false,
   corrected: false,

@@ -100,7 +100,7 @@ export function themesOf({ parts, lessons = {} }: Chapter): Theme[] {
   });
 }
 
-/** The lengths of the exam's earlier editions. A saved sitting of such a length is complete. */
+/** The lengths of the exam's earlier editions. A saved sitting of such a length is from that edition. */
 export const EARLIER_EDITIONS = [20, 22];
 
 /** Leaves out the questions that were added later, if the sitting has not reached any of them. */

@@ -4,9 +4,9 @@
  */
 import type { Place } from "../guide-state.js";
 import { destinationIn, EXAM, placeText, type Stop } from "./course.js";
+import { type Answers, ExamRecord, type SavedAnswers } from "./exam-record.js";
 
-/** The answers to the exam's questions: right, wrong, or missing. */
-export type Answers = readonly (boolean | undefined)[];
+export type { Answers };
 /**
  * A sitting of the exam: before the lessons, when the answers are not revealed, or after the
  * lessons.
@@ -17,8 +17,10 @@ export type Sitting = "before" | "after";
 export interface Saved {
   /** The solved parts. "3.2" is the second part of the third lesson. */
   readonly solved: readonly string[];
-  readonly before: readonly (boolean | null)[];
-  readonly after: readonly (boolean | null)[];
+  readonly before: SavedAnswers;
+  readonly after: SavedAnswers;
+  /** The answers of unfinished retakes. */
+  readonly retakes?: Partial<Record<Sitting, SavedAnswers>>;
   /** The numbers of the completed lessons. If this is missing, `COMPLETING_PARTS` decides. */
   readonly done?: readonly number[];
   /**
@@ -79,12 +81,16 @@ function numbersIn(mask: string): number[] {
   return [...bits.keys()].filter((number) => bits[number] === "1");
 }
 
+function noExams(): Record<Sitting, ExamRecord> {
+  return { before: new ExamRecord({ reveals: false }), after: new ExamRecord({ reveals: true }) };
+}
+
 export class Progress {
   #solved = new Set<string>();
   /** The numbers of the completed lessons, from 1. */
   #done = new Set<number>();
   #stops: readonly Stop[] = [];
-  #exams: Record<Sitting, (boolean | undefined)[]> = { before: [], after: [] };
+  #exams = noExams();
   /** The key in `localStorage`, if the progress is kept there. */
   #key: string | undefined;
   #hasSkippedAnswers = false;
@@ -115,7 +121,7 @@ export class Progress {
   get isEmpty(): boolean {
     const { before, after } = this.#exams;
     const lessons = this.#solved.size + this.#done.size + this.#stops.length;
-    return lessons + before.length + after.length === 0;
+    return lessons + before.result.length + after.result.length === 0;
   }
 
   /** Erases all progress, in the browser's storage too. */
@@ -176,12 +182,23 @@ export class Progress {
 
   // --- the exam ---
 
+  /** Returns the answers that count. */
   answers(sitting: Sitting): Answers {
+    return this.#exams[sitting].result;
+  }
+
+  exam(sitting: Sitting): Pick<ExamRecord, "retake" | "current" | "finalAnswer"> {
     return this.#exams[sitting];
   }
 
-  answer(sitting: Sitting, question: number, right: boolean): void {
-    this.#exams[sitting][question] = right;
+  beginRetake(sitting: Sitting): void {
+    this.#exams[sitting].beginRetake();
+    this.#store();
+  }
+
+  /** Records the answer to one of `count` questions. */
+  answer(sitting: Sitting, question: number, isRight: boolean, count: number): void {
+    this.#exams[sitting].answer(question, isRight, count);
     this.#hasSkippedAnswers = false;
     this.#store();
   }
@@ -195,10 +212,14 @@ export class Progress {
 
   /** The content of a progress file. */
   get text(): string {
+    const { before, after } = this.#exams;
+    const hasRetake = before.retake ?? after.retake;
     // JSON writes a question without an answer as `null`.
     return JSON.stringify({
       solved: [...this.#solved].sort(),
-      ...this.#exams,
+      before: before.result,
+      after: after.result,
+      retakes: hasRetake && { before: before.retake, after: after.retake },
       done: [...this.#done].sort((a, b) => a - b),
       stops: this.#stops.map(({ place, step }) => placeText(place, step)),
     });
@@ -216,7 +237,7 @@ export class Progress {
     }
     const masks = Array.from(lessons, (parts) => maskOf(parts ?? [])).join(".");
     const exams = SITTINGS.map((sitting) =>
-      Array.from(this.#exams[sitting], (right) => (right === undefined ? "-" : Number(right))).join(
+      this.answers(sitting).map((right) => (right === undefined ? "-" : Number(right))).join(
         "",
       ),
     );
@@ -263,23 +284,8 @@ export class Progress {
       }
     }
     for (const sitting of SITTINGS) {
-      this.#takeAnswers(sitting, saved[sitting]);
-    }
-  }
-
-  /**
-   * Adds the saved answers of a sitting. If one of them contradicts the learner's own answer, they
-   * come from another attempt or another person, and all of them are skipped.
-   */
-  #takeAnswers(sitting: Sitting, saved: Saved[Sitting]): void {
-    const own = this.#exams[sitting];
-    if (saved.some((right, question) => typeof right === "boolean" && own[question] === !right)) {
-      this.#hasSkippedAnswers = true;
-      return;
-    }
-    for (const [question, right] of saved.entries()) {
-      if (typeof right === "boolean") {
-        own[question] = right;
+      if (!this.#exams[sitting].add(saved[sitting], saved.retakes?.[sitting])) {
+        this.#hasSkippedAnswers = true;
       }
     }
   }
@@ -288,7 +294,7 @@ export class Progress {
     this.#solved.clear();
     this.#done.clear();
     this.#stops = [];
-    this.#exams = { before: [], after: [] };
+    this.#exams = noExams();
     this.#hasSkippedAnswers = false;
   }
 

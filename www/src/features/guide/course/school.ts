@@ -32,7 +32,7 @@ import {
   type Theme,
   themesOf,
 } from "./outline.js";
-import { Progress } from "./progress.js";
+import { Progress, type Sitting } from "./progress.js";
 
 /** The learner's progress, which all elements of a page share. */
 const progress = new Progress();
@@ -167,6 +167,19 @@ export class School {
     return exam ? themesOf(exam) : [];
   }
 
+  /** Returns the index of the first question without an answer in the current sitting, if any. */
+  openQuestion(sitting: Sitting): number | undefined {
+    const { current } = progress.exam(sitting);
+    return this.sectionsOf(EXAM).find(({ part }) => current[part] === undefined)?.part;
+  }
+
+  /** For a question of the exam whose answer is final, returns whether that answer was correct. */
+  finalAnswerAt(place: Place | undefined): boolean | undefined {
+    return place?.chapter === EXAM
+      ? progress.exam(sittingAt(place)).finalAnswer(place.part)
+      : undefined;
+  }
+
   /** Returns the first part of a chapter. */
   startOf(chapter: number, blind = false): Place {
     const file = this.chapters[chapter];
@@ -219,7 +232,19 @@ export class School {
   /** Opens the step that an address names. Returns false if the loaded chapters have no such part. */
   openAt({ chapter, part, step, blind }: Destination): boolean {
     const start = this.startOf(chapter, blind);
-    return part === undefined ? this.open(start) : this.open({ ...start, part }, step);
+    if (part !== undefined) {
+      return this.open({ ...start, part }, step);
+    }
+    return chapter === EXAM ? this.sit(sittingAt(start)) : this.open(start);
+  }
+
+  /** Opens the first question of the exam that has no answer yet. If there is none, begins a retake. */
+  sit(sitting: Sitting): boolean {
+    if (this.isLoaded && this.openQuestion(sitting) === undefined) {
+      progress.beginRetake(sitting);
+    }
+    const part = this.openQuestion(sitting) ?? 0;
+    return this.open({ chapter: EXAM, part, blind: sitting === "before" });
   }
 
   /**
@@ -348,11 +373,15 @@ export class School {
     }
   }
 
-  #recordAnswer({ blind, part }: Place, { lesson, at, chosen }: GuideState): void {
+  #recordAnswer(place: Place, { lesson, at, chosen }: GuideState): void {
     const answers = lesson.steps[at]?.task?.guess?.answers;
     if (answers) {
       const isCorrect = answers.every(({ right }, index) => right === chosen.includes(index));
-      progress.answer(blind ? "before" : "after", part, isCorrect);
+      progress.answer(sittingAt(place), place.part, isCorrect, this.sectionsOf(EXAM).length);
     }
   }
+}
+
+function sittingAt({ blind }: Place): Sitting {
+  return blind ? "before" : "after";
 }

@@ -28,15 +28,21 @@ export function examPage(school: School, keeping: unknown): Sheet {
   const lead = latest
     ? html`<h2>${words.your_result}</h2>
         <p class="score">${examStatus(school)}</p>
-        <p>${weak.length > 0 ? counted(words.weak_themes, weak.length) : words.no_weak_theme}</p>`
+        <p>${weak.length > 0 ? counted(words.weak_themes, weak.length) : isComplete(school, latest.answers) ? words.no_weak_theme : nothing}</p>
+        ${retakeNote(school)}`
     : html`<h2>${translated(school.chapters[EXAM]?.title ?? "")}</h2>
         <p>${say(words.exam_about, { count: questionsOf(school).length })}</p>`;
   const blind = start(school, "before");
+  const isUnderWay = (school.openQuestion("after") ?? 0) > 0;
+  const canContinueBlind = latest?.sitting !== "after" && (school.openQuestion("before") ?? 0) > 0;
   return {
     head: head(school, words.all_lessons),
     words: lead,
-    buttons: bigButton({ ...start(school, "after"), look: weak.length > 0 ? "line" : "forward" }),
-    note: html`<p ?hidden=${latest !== undefined}>
+    buttons: bigButton({
+      ...start(school, "after"),
+      look: weak.length > 0 && !isUnderWay ? "line" : "forward",
+    }),
+    note: html`<p ?hidden=${latest !== undefined && !canContinueBlind}>
         <b>${words.not_learned_yet}</b><br />${words.exam_blind_about}
         <button class="link" @click=${blind.press}>${blind.label}</button>
       </p>
@@ -50,16 +56,25 @@ export function examPage(school: School, keeping: unknown): Sheet {
 /** Returns the latest score in words, or an empty text if there is none. */
 export function examStatus(school: School): string {
   const answers = resultsOf(school).at(-1)?.answers ?? [];
-  const whole = answers.filter((right) => right !== undefined).length;
-  const right = answers.filter(Boolean).length;
-  if (whole === 0) {
-    return "";
-  }
-  const asked = questionsAsked(answers, questionsOf(school));
-  return say(whole < asked.length ? words.right_so_far : words.right_of, {
-    right,
-    whole,
-  });
+  const score = scoreOf(answers);
+  const sentence = isComplete(school, answers) ? words.right_of : words.right_so_far;
+  return score.whole === 0 ? "" : say(sentence, score);
+}
+
+function scoreOf(answers: Answers): { right: number; whole: number } {
+  return {
+    right: answers.filter(Boolean).length,
+    whole: answers.filter((right) => right !== undefined).length,
+  };
+}
+
+function isComplete(school: School, answers: Answers): boolean {
+  return scoreOf(answers).whole >= questionsAsked(answers, questionsOf(school)).length;
+}
+
+function retakeNote({ progress }: School) {
+  const score = scoreOf(progress.exam("after").retake ?? []);
+  return score.whole === 0 ? nothing : html`<p>${say(words.retake_so_far, score)}</p>`;
 }
 
 function questionsOf(school: School): number[] {
@@ -86,20 +101,18 @@ function resultsOf(school: School): Result[] {
  * question.
  */
 function start(school: School, sitting: Sitting): { label: string; press: () => void } {
-  const answers = school.progress.answers(sitting);
-  const questions = questionsOf(school);
-  const open = questions.findIndex((question) => answers[question] === undefined);
+  const open = school.openQuestion(sitting) ?? 0;
   const blind = sitting === "before";
-  const press = () =>
-    school.open({ chapter: EXAM, part: questions[Math.max(0, open)] ?? 0, blind });
+  const press = () => school.sit(sitting);
   if (open > 0) {
     return {
       label: say(blind ? words.continue_blind : words.continue_exam, { number: open + 1 }),
       press,
     };
   }
+  const isTaken = isComplete(school, school.progress.answers(sitting));
   return {
-    label: blind ? words.start_blind : open < 0 ? words.repeat_exam : words.start_exam,
+    label: blind ? words.start_blind : isTaken ? words.repeat_exam : words.start_exam,
     press,
   };
 }

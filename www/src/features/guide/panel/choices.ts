@@ -34,7 +34,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
     const { say, right } = question.answers[index] ?? {};
     const isChosen = chosen.includes(index);
     const mark = isMarked && right ? "✓" : (isMarked || isRefused) && isChosen && !right ? "✗" : "";
-    const isMissed = isMarked && right && !isChosen;
+    const isMissed = isMarked && right && !isChosen && !state.recalled;
     return html`<button
       aria-pressed=${isChosen}
       ?disabled=${!isOpen}

@@ -77,7 +77,7 @@ function mistakeIn(state: GuideState): string | undefined {
   const { lesson, at, chosen } = state;
   const { task, ruling } = lesson.steps[at] ?? {};
   const mistake = task?.guess && wrongIn(task.guess, chosen);
-  return mistake && !ruling
+  return mistake && !ruling && !state.recalled
     ? say(mistake.right ? lessons.you_missed : lessons.you_chose, {
         answer: lessonText(state, mistake.say),
       })

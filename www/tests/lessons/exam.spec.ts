@@ -1,0 +1,182 @@
+/** The exam's result belongs to one sitting, and is final only when that sitting is complete. */
+import { readFileSync } from "node:fs";
+import { askedIn, peopleIn, rightIn } from "../../src/features/grading/class.js";
+import { EXAM } from "../../src/features/guide/course/course.js";
+import { Progress } from "../../src/features/guide/course/progress.js";
+import { examPage, examStatus } from "../../src/features/guide/pages/exam.js";
+import { questionOf } from "../../src/features/guide/state.js";
+import { expect, test } from "../cluster.js";
+import { textIn } from "../rendered.js";
+import { type Learner, withLearner } from "./learner.js";
+import { TASKS } from "./lesson-files.js";
+import { choose, openScreen, press } from "./lesson-screens.js";
+
+const QUESTIONS = TASKS.filter(({ place }) => place.chapter === EXAM);
+const ALL = [...QUESTIONS.keys()];
+
+const saved = (name: string) =>
+  readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url), "utf8");
+
+function answer({ guide, state }: Learner, isRight: boolean): void {
+  const answers = [...(state.lesson.steps[0]?.task?.guess?.answers.entries() ?? [])];
+  const fitting = answers.filter(([, { right }]) => Boolean(right) === isRight);
+  for (const [index] of isRight ? fitting : fitting.slice(0, 1)) {
+    guide.choose(index);
+  }
+  guide.check();
+}
+
+function pageOf({ guide }: Learner): string {
+  const { words, buttons, note } = examPage(guide.school, "");
+  return textIn([words, " ", buttons, " ", note]);
+}
+
+/** Reads the progress anew from its text, as a reload does. */
+function reload({ guide: { school } }: Learner): void {
+  const { text } = school.progress;
+  school.progress.forget();
+  school.progress.read(text);
+}
+
+test(
+  "a sitting that is left at the length of an earlier edition is not finished",
+  withLearner((learner) => {
+    const { progress } = learner.guide.school;
+    for (const count of [20, 22]) {
+      progress.forget();
+      progress.readCode(`progress__${"1".repeat(count - 1)}_`);
+      learner.open(`exam-before.${count}`);
+      answer(learner, true);
+      reload(learner);
+      expect(pageOf(learner)).toContain(`Continue without answers, at question ${count + 1}`);
+      expect(pageOf(learner)).not.toContain("Your result");
+
+      progress.readCode(`progress___${"1".repeat(count - 1)}`);
+      learner.open(`exam-after.${count}`);
+      answer(learner, true);
+      reload(learner);
+      expect(pageOf(learner)).toContain(`${count} of ${count} correct so far`);
+      expect(pageOf(learner)).not.toContain("You made no mistakes.");
+      const { people } = peopleIn(progress.code);
+      const asked = [...people, ...peopleIn(progress.text).people].map((person) =>
+        askedIn(person, "after", ALL),
+      );
+      expect(asked).toEqual([25, 25]);
+    }
+  }),
+);
+
+test(
+  "a saved sitting of an earlier edition keeps its score",
+  withLearner(({ guide: { school } }) => {
+    school.progress.read(saved("0.4.0/progress.json"));
+    expect(examStatus(school)).toBe("21 of 22 correct");
+    const { people } = peopleIn(school.progress.text);
+    expect(people.map((person) => askedIn(person, "after", ALL))).toEqual([22]);
+  }),
+);
+
+test("a retake can be continued after a reload, and replaces the result once it is complete", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, `#learn.progress___${"11110".repeat(5)}`);
+  await page.goto("./#learn.exam");
+  await press(cluster, "Take the exam again");
+  await choose(cluster, QUESTIONS[0]?.task.guess, false);
+  await press(cluster, "Check my answer");
+  await page.goto("./#learn.exam");
+  await page.reload();
+  await expect(cluster.locator(".score")).toHaveText("20 of 25 correct");
+  await expect(cluster.locator("raft-lessons .words")).toContainText("0 of 1 correct so far");
+  await press(cluster, "Continue at question 2");
+  await expect(cluster.getByTitle("All lessons")).toContainText("Question 2 of");
+});
+
+test(
+  "a saved retake is continued, and teachers see the earlier result until its last answer",
+  withLearner((learner) => {
+    const { school } = learner.guide;
+    const graded = () =>
+      peopleIn(school.progress.text).people.map(({ after }) => rightIn(after, ALL));
+    school.progress.read(saved("0.10.0/progress.json"));
+    expect(school.openQuestion("before")).toBe(20);
+    expect(school.progress.answers("before")).toHaveLength(25);
+    expect([examStatus(school), graded()]).toEqual(["20 of 25 correct", [20]]);
+    learner.open("exam-after");
+    expect(learner.state.place?.part).toBe(24);
+    answer(learner, true);
+    expect([examStatus(school), graded()]).toEqual(["24 of 25 correct", [24]]);
+    expect(pageOf(learner)).toContain("Take the exam again");
+
+    // The older file must not bring back the first result, or the retake.
+    school.progress.read(saved("0.10.0/progress.json"));
+    expect(examStatus(school)).toBe("24 of 25 correct");
+    expect(pageOf(learner)).toContain("Take the exam again");
+  }),
+);
+
+test(
+  "an address without a question begins a retake of a complete sitting",
+  withLearner((learner) => {
+    const { progress } = learner.guide.school;
+    progress.readCode(`progress__${"0".repeat(25)}_`);
+    learner.open("exam-before");
+    answer(learner, true);
+    const reloaded = new Progress();
+    reloaded.read(progress.text);
+    expect(reloaded.answers("before")).toEqual(Array(25).fill(false));
+    expect(pageOf(learner)).toContain("Continue without answers, at question 2");
+  }),
+);
+
+test(
+  "a revealed answer is final, after “Watch again”, “Back” and a reload",
+  withLearner((learner) => {
+    const { guide } = learner;
+    const reopenings = [
+      () => guide.again(),
+      () => {
+        guide.next();
+        guide.back();
+      },
+      () => {
+        reload(learner);
+        learner.open("exam-after.4");
+      },
+      () => guide.again(),
+    ];
+    for (const isRight of [false, true]) {
+      guide.school.progress.forget();
+      learner.open("exam-after.4");
+      answer(learner, isRight);
+      learner.watch();
+      for (const reopen of reopenings) {
+        reopen();
+        learner.watch();
+        expect(questionOf(learner.state)).toBeUndefined();
+        expect(learner.feedback).toMatch(isRight ? /^Correct\./ : /^Not quite\./);
+        answer(learner, !isRight);
+        expect(guide.school.progress.answers("after")[3]).toBe(isRight);
+      }
+      // Only the verdict is saved, so the page can't name the choices that were made.
+      expect(textIn(learner.column)).not.toMatch(/missed|You chose/);
+    }
+  }),
+);
+
+test(
+  "without answers, a question can be answered again until the result is shown",
+  withLearner((learner) => {
+    const first = () => learner.guide.school.progress.answers("before")[0];
+    for (const isRight of [false, true]) {
+      learner.open("exam-before.1");
+      answer(learner, isRight);
+      expect(first()).toBe(isRight);
+    }
+    learner.open("exam-before.25");
+    answer(learner, true);
+    learner.open("exam-before.1");
+    expect(questionOf(learner.state)).toBeUndefined();
+    expect(learner.feedback).toBe("");
+  }),
+);
