@@ -122,9 +122,11 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
       case "progress":
         show("learn");
         if (cluster) {
-          withLessons(cluster, () => {
+          withLessons(cluster, async () => {
             const { school } = cluster.controller.guide;
-            school.progress.read(only.text);
+            // The list reports a failed download, and the file then leaves the learner's own stops alone.
+            await school.load().catch(() => {});
+            school.addProgress(only.text);
             school.openPage({ kind: "lessons" });
           });
         }

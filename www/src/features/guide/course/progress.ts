@@ -42,6 +42,9 @@ const SITTINGS = ["before", "after"] as const;
  */
 const NOT_BEGUN = -1;
 
+/** True if a stop comes after another stop of the same lesson. */
+type IsFurther = (stop: Stop, other: Stop) => boolean;
+
 /** Reads a progress file. Returns `undefined` for any other text. */
 export function savedIn(text: string): Saved | undefined {
   try {
@@ -94,6 +97,7 @@ export class Progress {
   /** The key in `localStorage`, if the progress is kept there. */
   #key: string | undefined;
   #hasSkippedAnswers = false;
+  #beforeAdding: string | undefined;
 
   /** Reads the progress from `localStorage`, and keeps it there from now on. */
   keepInBrowser(key: string): void {
@@ -156,6 +160,11 @@ export class Progress {
     return this.#stops;
   }
 
+  /** The stop to continue at: the latest one in a lesson that is not done. */
+  get currentStop(): Stop | undefined {
+    return this.#stops.findLast(({ place }) => !this.isDone(place.chapter));
+  }
+
   stopAt(stop: Stop): void {
     this.#stops = [...this.#stopsOutside(stop.place.chapter), stop];
     this.#store();
@@ -210,6 +219,11 @@ export class Progress {
     return this.#hasSkippedAnswers;
   }
 
+  /** If the latest change came from a file or a link, the progress before it, for `restore`. */
+  get beforeAdding(): string | undefined {
+    return this.#beforeAdding;
+  }
+
   /** The content of a progress file. */
   get text(): string {
     const { before, after } = this.#exams;
@@ -237,9 +251,9 @@ export class Progress {
     }
     const masks = Array.from(lessons, (parts) => maskOf(parts ?? [])).join(".");
     const exams = SITTINGS.map((sitting) =>
-      this.answers(sitting).map((right) => (right === undefined ? "-" : Number(right))).join(
-        "",
-      ),
+      this.answers(sitting)
+        .map((right) => (right === undefined ? "-" : Number(right)))
+        .join(""),
     );
     return `progress_${masks}_${exams.join("_")}_d${maskOf(this.#done)}`;
   }
@@ -249,19 +263,31 @@ export class Progress {
     return this.#add(savedAt(code));
   }
 
-  /** Adds the progress in a file. Returns false if the text is not a progress file. */
-  read(text: string): boolean {
-    return this.#add(savedIn(text));
+  /**
+   * Adds the progress in a file. Returns false if the text is not a progress file. Only a stop that
+   * `isFurther` replaces the learner's own.
+   */
+  read(text: string, isFurther?: IsFurther): boolean {
+    return this.#add(savedIn(text), isFurther);
   }
 
-  #add(saved: Saved | undefined): boolean {
-    this.#take(saved);
+  /** Replaces the progress with an earlier `text`. */
+  restore(text: string): void {
+    this.#clear();
+    this.#take(savedIn(text));
     this.#store();
+  }
+
+  #add(saved: Saved | undefined, isFurther?: IsFurther): boolean {
+    const before = this.text;
+    this.#take(saved, isFurther);
+    this.#store();
+    this.#beforeAdding = this.text === before ? undefined : before;
     return saved !== undefined;
   }
 
   /** Merges saved progress into this one, and skips entries that make no sense. */
-  #take(saved: Saved | undefined): void {
+  #take(saved: Saved | undefined, isFurther: IsFurther = () => false): void {
     this.#hasSkippedAnswers = false;
     if (!saved) {
       return;
@@ -277,12 +303,7 @@ export class Progress {
         this.#done.add(lesson);
       }
     }
-    for (const text of saved.stops ?? []) {
-      const { chapter = EXAM, part = NOT_BEGUN, step = 0 } = destinationIn(String(text)) ?? {};
-      if (chapter >= 0 && chapter < EXAM) {
-        this.#stops = [...this.#stopsOutside(chapter), { place: { chapter, part }, step }];
-      }
-    }
+    this.#takeStops(saved.stops ?? [], isFurther);
     for (const sitting of SITTINGS) {
       if (!this.#exams[sitting].add(saved[sitting], saved.retakes?.[sitting])) {
         this.#hasSkippedAnswers = true;
@@ -290,7 +311,32 @@ export class Progress {
     }
   }
 
+  /** Moves the learner on within each lesson, and to a later lesson, but never back. */
+  #takeStops(texts: readonly string[], isFurther: IsFurther): void {
+    const saved = new Map<number, Stop>();
+    for (const text of texts) {
+      const { chapter = EXAM, part = NOT_BEGUN, step = 0 } = destinationIn(String(text)) ?? {};
+      if (chapter >= 0 && chapter < EXAM) {
+        saved.set(chapter, { place: { chapter, part }, step });
+      }
+    }
+    const own = this.#stops.map((stop) => {
+      const other = saved.get(stop.place.chapter);
+      return other && isFurther(other, stop) ? other : stop;
+    });
+    const ownChapters = own.map(({ place }) => place.chapter);
+    const added = [...saved.values()].filter(({ place }) => !ownChapters.includes(place.chapter));
+    this.#stops = [...added, ...own];
+
+    const wanted = [...saved.keys()].findLast((chapter) => !this.isDone(chapter));
+    const stop = this.#stops.find(({ place }) => place.chapter === wanted);
+    if (stop && stop.place.chapter > (this.currentStop?.place.chapter ?? -1)) {
+      this.#stops = [...this.#stopsOutside(stop.place.chapter), stop];
+    }
+  }
+
   #clear(): void {
+    this.#beforeAdding = undefined;
     this.#solved.clear();
     this.#done.clear();
     this.#stops = [];
@@ -299,6 +345,7 @@ export class Progress {
   }
 
   #store(): void {
+    this.#beforeAdding = undefined;
     if (this.#key === undefined) {
       return;
     }

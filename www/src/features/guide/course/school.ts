@@ -205,13 +205,13 @@ export class School {
   }
 
   /**
-   * The index of the lesson to continue with: the one that was last visited or marked as up next,
-   * or else the first that is not done. It is `undefined` if there is no such lesson.
+   * The index of the lesson to continue with. Of those that are not done, it is the one that was last
+   * visited or marked as up next, or else the first. It is `undefined` if all are done.
    */
   get currentLesson(): number | undefined {
     const lessons = Array.from({ length: EXAM }, (_, chapter) => chapter);
     return (
-      progress.stops.at(-1)?.place.chapter ?? lessons.find((chapter) => !progress.isDone(chapter))
+      progress.currentStop?.place.chapter ?? lessons.find((chapter) => !progress.isDone(chapter))
     );
   }
 
@@ -334,6 +334,16 @@ export class School {
   }
 
   // --- progress ---
+
+  /** Adds the progress in a file, whose stops are compared in the loaded lessons. Returns false for any other text. */
+  addProgress(text: string): boolean {
+    return progress.read(text, (stop, other) => {
+      const file = this.chapters[stop.place.chapter];
+      const order = file ? orderOf(file) : [];
+      const parts = order.indexOf(stop.place.part) - order.indexOf(other.place.part);
+      return parts > 0 || (stop.place.part === other.place.part && stop.step > other.step);
+    });
+  }
 
   #follow(before: State, after: State): void {
     if (before.run && !after.run && after.coursePage) {

@@ -58,7 +58,16 @@ export class RaftLessons extends Part {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#hadFocus = isFocusInCluster(this);
+    window.addEventListener("storage", this.#storedElsewhere);
   }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    window.removeEventListener("storage", this.#storedElsewhere);
+  }
+
+  /** Shows the progress that another tab has made. */
+  readonly #storedElsewhere = () => this.requestUpdate();
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
@@ -129,12 +138,13 @@ export class RaftLessons extends Part {
 
   /** Returns the controls that save, open and forget the progress. */
   #keeping() {
-    const { isKept, isEmpty, hasSkippedAnswers } = this.#progress;
+    const { isKept, isEmpty, hasSkippedAnswers, beforeAdding } = this.#progress;
+    const said = this.said ?? (beforeAdding && words.progress_added);
     const hasLinks = this.controller.sharing.base !== undefined;
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.forgotten !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
-      <output>${joined("sentences", [this.said, hasSkippedAnswers && words.own_answers_kept])}</output>
+      <output>${joined("sentences", [said, hasSkippedAnswers && words.own_answers_kept])}</output>
       <p>${isKept ? kept : words.progress_not_kept}</p>
       <p class="links">
         <button class="link" @click=${this.#save}>${words.save}</button>
@@ -143,9 +153,10 @@ export class RaftLessons extends Part {
           ${words.open}
           <input class="unseen" type="file" accept=".json,application/json" @change=${this.#open} />
         </label>
-        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? this.#undo : this.#forget}>
+        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? () => this.#restore(this.forgotten) : this.#forget}>
           ${canUndo ? words.undo : words.forget}
         </button>
+        ${beforeAdding ? html`<button class="link" @click=${() => this.#restore(beforeAdding)}>${words.undo}</button>` : nothing}
       </p>
     </div>`;
   }
@@ -164,7 +175,7 @@ export class RaftLessons extends Part {
     const file = input.files?.[0];
     input.value = "";
     if (file) {
-      const isRead = this.#progress.read(await lossyText(file));
+      const isRead = this.controller.guide.school.addProgress(await lossyText(file));
       this.controller.platform.resumeLanguage?.();
       this.said = say(isRead ? words.progress_read : words.not_progress, { file: file.name });
       this.forgotten = undefined;
@@ -178,9 +189,9 @@ export class RaftLessons extends Part {
     this.said = words.forgotten;
   };
 
-  readonly #undo = () => {
-    this.#progress.read(this.forgotten ?? "");
+  #restore(text = ""): void {
+    this.#progress.restore(text);
     this.forgotten = undefined;
     this.said = words.restored;
-  };
+  }
 }
