@@ -37,6 +37,7 @@ test("the laboratory starts healthy, and both it and the lesson stay as the read
     await leave();
     await expect(cluster.getByRole("heading")).toHaveText("Your turn");
     await expect(page).toHaveURL(/#learn\.lesson-1\.1\.5$/);
+    expect(await down()).toEqual([1]);
     await follow("Laboratory");
     await expect.poll(down).toEqual([4]);
   }

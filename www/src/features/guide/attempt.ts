@@ -54,6 +54,13 @@ const NO_VERDICT = {
   outcome: undefined,
 };
 
+/** All that is needed to take up an attempt again. */
+export interface Standing {
+  readonly state: GuideState;
+  readonly moves: readonly TimedAction[];
+  readonly nowUs: number;
+}
+
 export class Attempt {
   /** The learner's moves in the task, with their times. */
   moves: readonly TimedAction[] = [];
@@ -184,18 +191,52 @@ export class Attempt {
     if (!task || !last || moves.length === 1) {
       return;
     }
-    this.moves = moves.slice(0, -1);
-    for (const { at_us, do: action } of this.moves) {
+    this.#repeat(task, moves.slice(0, -1), last.at_us);
+    const made = this.moves.map((move) => move.do);
+    this.#change({ made, undone: true, used: made.filter((move) => !("request" in move)).length });
+    this.#pause(task, { us: last.at_us, miss: -1 });
+  }
+
+  /** Returns the attempt as it stands, unless the learner has not begun it. */
+  get standing(): Standing | undefined {
+    const state = this.#state;
+    const isBegun = state && state.hints + state.chosen.length + state.made.length > 0;
+    const nowUs = this.#playback.run?.look((world) => world.nowUs);
+    return isBegun && this.#step?.task && nowUs !== undefined ? { state, moves: this.moves, nowUs } : undefined;
+  }
+
+  /** Takes up an attempt in a new run of its lesson. The world must be at the beginning of the task. */
+  takeUp({ state, moves, nowUs }: Standing): void {
+    const task = this.#step?.task;
+    if (!task || this.#state?.recalled) {
+      return;
+    }
+    if (state.shown) {
+      this.#change({ hints: state.hints });
+    } else if (task.guess && state.phase !== "left") {
+      this.#change({ chosen: state.chosen });
+      if (state.guessed) {
+        this.check();
+      }
+    } else {
+      this.#repeat(task, moves, nowUs);
+      this.#change(state);
+      if (state.phase === "trying") {
+        this.#goOn();
+      }
+    }
+  }
+
+  #repeat(task: Task, moves: readonly TimedAction[], untilUs: number): void {
+    this.moves = moves;
+    for (const { at_us, do: action } of moves) {
       this.#runTo(at_us);
       this.#controller.attemptQuietly(action);
       if (task.reads !== undefined) {
         this.#read(task.reads);
       }
     }
-    this.#runTo(last.at_us);
-    const made = this.moves.map((move) => move.do);
-    this.#change({ made, undone: true, used: made.filter((move) => !("request" in move)).length });
-    this.#pause(task, { us: last.at_us, miss: -1 });
+    this.#runTo(untilUs);
   }
 
   #runTo(us: number): void {

@@ -11,7 +11,7 @@ import type { Controller } from "../../model/core/controller.js";
 import type { GuideListener } from "../../model/core/modules.js";
 import type { Frame } from "../../model/core/session.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { Attempt } from "./attempt.js";
+import { Attempt, type Standing } from "./attempt.js";
 import { EXAM } from "./course/course.js";
 import { School } from "./course/school.js";
 import { Homework } from "./exercise/homework.js";
@@ -39,6 +39,8 @@ export class Guide implements GuideListener {
   /** The step that the next lesson begins with, and that lesson's place among the lessons. */
   #first = 0;
   #place: Place | undefined;
+  /** The attempt that was under way when the guide closed. It is taken up when its step is opened again. */
+  #left: { readonly source: unknown; readonly attempt: Standing } | undefined;
   /** The student's work, if the lesson is an exercise. */
   readonly homework: Homework;
   readonly school: School;
@@ -82,11 +84,17 @@ export class Guide implements GuideListener {
     const { run } = this.#controller;
     if (run && run !== this.#playback.run) {
       this.#begin(run);
+    } else {
+      this.#left = undefined;
     }
   }
 
   /** Stops guiding. The world stays at the shown moment. */
   close(): void {
+    const attempt = this.#open && !this.#state?.exercise && this.#attempt.standing;
+    if (attempt) {
+      this.#left = { source: this.#controller.source, attempt };
+    }
     this.#open = false;
     // The status line may still describe one of the guide's own jumps in time. It now warns of the
     // lesson's timers, since an element with few controls has no other line for that.
@@ -124,6 +132,13 @@ export class Guide implements GuideListener {
     const first = Math.min(this.#first, lesson.steps.length - 1);
     this.#first = 0;
     const { at_us, from_us } = lesson.steps[first] ?? {};
+    const left = this.#left;
+    if (left && left.source === source && left.attempt.state.at === first) {
+      this.#left = undefined;
+      this.show(first);
+      this.#attempt.takeUp(left.attempt);
+      return;
+    }
     // A step that begins at its own moment has nothing to play.
     if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
       this.show(first);
