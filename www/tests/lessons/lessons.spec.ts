@@ -131,6 +131,7 @@ test("a lesson's last question can be tried again at once", async ({ sharedPage:
   const cluster = await openScreen(page, address);
   await choose(cluster, task.guess, false);
   await press(cluster, "Check my answer");
+  await expect(cluster.locator("raft-guide .big")).toHaveText("Try again");
   await press(cluster, "Try again");
   await choose(cluster, task.guess, true);
   await press(cluster, "Check my answer");

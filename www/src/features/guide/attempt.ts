@@ -202,7 +202,9 @@ export class Attempt {
     const state = this.#state;
     const isBegun = state && state.hints + state.chosen.length + state.made.length > 0;
     const nowUs = this.#playback.run?.look((world) => world.nowUs);
-    return isBegun && this.#step?.task && nowUs !== undefined ? { state, moves: this.moves, nowUs } : undefined;
+    return isBegun && this.#step?.task && nowUs !== undefined
+      ? { state, moves: this.moves, nowUs }
+      : undefined;
   }
 
   /** Takes up an attempt in a new run of its lesson. The world must be at the beginning of the task. */
@@ -520,7 +522,8 @@ export class Attempt {
 
   #outcome({ goal }: Task): Wording | undefined {
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
-    return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs));
+    const movedUs = this.moves.at(-1)?.at_us ?? fromUs;
+    return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs, movedUs));
   }
 
   /**

@@ -11,11 +11,21 @@ import { endingIn } from "../../model/core/world/details.js";
 const words = guide.outcomes;
 const NOTICES = 200;
 
-/** Describes the run since `fromUs`, with the times that a goal may depend on. */
-export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): () => string {
+/**
+ * Describes the run since `fromUs`, with the times that a goal may depend on. Unless the goal measures
+ * answers, one from before the latest move, at `movedUs`, is left out. It would read as the result of that move.
+ */
+export function outcomeOf(
+  world: Simulation,
+  goal: Goal,
+  fromUs: number,
+  movedUs: number,
+): () => string {
   const notices = world.journal(NOTICES).filter(({ at_us }) => at_us >= fromUs);
   const view = world.view();
-  const texts = () => [electionText(notices), requestText(notices, view, goal)];
+  const isMeasured = limitIn(goal) !== undefined;
+  const relevant = isMeasured ? notices : notices.filter(({ at_us }) => at_us > movedUs);
+  const texts = () => [electionText(notices), requestText(relevant, view, goal)];
   // An answer from before the election must not read as its result.
   const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
   const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;

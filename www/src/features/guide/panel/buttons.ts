@@ -18,6 +18,7 @@ import type { Guide } from "../guide.js";
 import type { GuideState } from "../guide-state.js";
 import { answersAtOnce, isFigure, questionOf } from "../state.js";
 import { type BigButton, bigButton } from "./big-button.js";
+import { hasMissedLastTask } from "./feedback.js";
 
 /**
  * Renders the buttons of the shown step. `explore` leaves the guide for the laboratory. If `instead` is
@@ -60,6 +61,9 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
   if (questionOf(state)) {
     const label = place?.blind ? nextLabel(guide, state) : lessons.check;
     return { label, press: chosen.length === 0 ? undefined : () => guide.check() };
+  }
+  if (hasMissedLastTask(guide, state)) {
+    return { label: lessons.try_again, icon: restartIcon, press: () => guide.resume() };
   }
   if (isTrying(state)) {
     return state.ended
@@ -111,17 +115,24 @@ function smallButtons(guide: Guide, state: GuideState, explore: () => void) {
     <button class="plain back" aria-label=${words.back} title=${words.back} ?disabled=${!canGoBack} @click=${() => guide.back()}>
       ${backIcon} <span>${words.back}</span>
     </button>
-    ${
-      isTrying(state)
-        ? html`<button class="plain" aria-label=${words.start_again} title=${words.start_again} @click=${() => guide.resume()}>
-              ${restartIcon} <span>${words.start_again}</span>
-            </button>
-            <button class="plain" aria-label=${words.skip} title=${words.skip} @click=${() => guide.next()}>
-              <span>${words.skip}</span> ${stepIcon}
-            </button>`
-        : html`<button class="plain again" aria-label=${words.watch_again} title=${words.watch_again} @click=${() => guide.again()}>${restartIcon}</button>`
-    }
+    ${besideBack(guide, state)}
   </div>`;
+}
+
+function besideBack(guide: Guide, state: GuideState) {
+  const onwards = (label: string) =>
+    html`<button class="plain" aria-label=${label} title=${label} @click=${() => guide.next()}>
+      <span>${label}</span> ${stepIcon}
+    </button>`;
+  if (hasMissedLastTask(guide, state)) {
+    return onwards(words.next);
+  }
+  return isTrying(state)
+    ? html`<button class="plain" aria-label=${words.start_again} title=${words.start_again} @click=${() => guide.resume()}>
+          ${restartIcon} <span>${words.start_again}</span>
+        </button>
+        ${onwards(words.skip)}`
+    : html`<button class="plain again" aria-label=${words.watch_again} title=${words.watch_again} @click=${() => guide.again()}>${restartIcon}</button>`;
 }
 
 /** True while the learner works towards the goal of a task. */

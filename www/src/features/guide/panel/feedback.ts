@@ -8,7 +8,7 @@ import lessons from "../../../../../src/text/en/lessons.json" with { type: "json
 import { spelled, type Wording } from "../../../base/text/language.js";
 import { joined, say } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
-import { playIcon, restartIcon, stepBackIcon } from "../../../cluster/ui/icons.js";
+import { playIcon, stepBackIcon } from "../../../cluster/ui/icons.js";
 import { codeField } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState, Task } from "../guide-state.js";
@@ -122,15 +122,19 @@ function undo(guide: Guide, { lesson, at, guessed, phase, exercise, ended, made 
     : nothing;
 }
 
-/** Renders “Try again” after a wrong answer to the question that completes a lesson. */
-function again(guide: Guide, { lesson, at, place, guessed, solved, phase }: GuideState) {
-  const isWrong = guessed && !solved && phase === "waiting" && !lesson.steps[at]?.ruling;
-  return isWrong && place && guide.school.isLastTask(place, at)
-    ? html`<div class="turn">
-        <span>${lessons.last_task}</span>
-        <button @click=${() => guide.resume()}>${restartIcon} ${lessons.try_again}</button>
-      </div>`
+/** Says why the big button is “Try again”. */
+function again(guide: Guide, state: GuideState) {
+  return hasMissedLastTask(guide, state)
+    ? html`<p class="way">${state.shown ? lessons.shown_does_not_count : lessons.last_task}</p>`
     : nothing;
+}
+
+/** True if the task that would complete the lesson is over without credit: after a wrong answer, or a shown solution. */
+export function hasMissedLastTask({ school }: Guide, state: GuideState): boolean {
+  const { lesson, at, place, guessed, solved, shown, phase } = state;
+  const isMissed = shown ? solved : guessed && !solved && !lesson.steps[at]?.ruling;
+  const isOpen = place && school.isLastTask(place, at) && !school.progress.isDone(place.chapter);
+  return Boolean(isMissed && isOpen && phase === "waiting");
 }
 
 function undoButton(guide: Guide) {

@@ -104,7 +104,12 @@ function smallPrint({ guide: { school } }: GuidedController, state: GuideState, 
     isLimited && say(words.actions_left, { actions: left }),
     isLimited && used === 0 && hasForm(state) && words.puts_are_free,
     state.recalled && lessons.answered_already,
-    place && !guessed && !solved && school.isLastTask(place, at) && lessons.last_task,
+    place &&
+      !guessed &&
+      !solved &&
+      !state.shown &&
+      school.isLastTask(place, at) &&
+      lessons.last_task,
   ].filter(Boolean);
   return sentences.length === 0
     ? nothing
