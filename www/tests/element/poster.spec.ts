@@ -8,11 +8,13 @@ import {
   clickOnStage,
   expect,
   goTo,
+  laidOut,
   ready,
   replica,
   test,
   view,
 } from "../cluster.js";
+import { boxOf } from "../looks.js";
 import { openMenu, use } from "../menus.mjs";
 import { host, printed, rehost } from "./host-page.js";
 
@@ -250,4 +252,27 @@ test("on a phone, a caption of three lines keeps clear of its counter and of the
   expect(counter.left - caption.right).toBeGreaterThan(4);
   expect(strip.height).toBeGreaterThan(row.height);
   expect(strip.bottom).toBeLessThanOrEqual(row.bottom);
+});
+
+test("on a phone, a poster's long caption leaves the picture free, and the buttons stay in place", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 700 });
+  const say = "Two replicas may believe that they lead, but only one can commit anything. ".repeat(
+    4,
+  );
+  const scenario = SCENARIO.replace("R2 is down.", say);
+  const cluster = await host(page, tag(`scenario='${scenario}' level="steps" poster="0.4" paused`));
+  await expect(cluster.getByText("Preview:")).toBeVisible();
+  await laidOut(cluster);
+  const stage = await boxOf(cluster.locator("raft-stage"));
+  // The stage has a margin, into which the caption may reach.
+  expect((await boxOf(cluster.locator(".narration"))).y).toBeGreaterThan(
+    stage.y + stage.height - 5,
+  );
+  const step = cluster.getByRole("button", { name: "Step forward" });
+  const before = await boxOf(step);
+  await step.click();
+  await expect(cluster.getByText("Preview:")).toBeHidden();
+  expect((await boxOf(step)).y).toBeCloseTo(before.y, 0);
 });

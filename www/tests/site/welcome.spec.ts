@@ -24,7 +24,8 @@ for (const [width, height, name] of [
     await laidOut(cluster);
     expect((await boxOf(cluster.locator(".requests"))).y).toBeCloseTo(row.y, 0);
     expect((await boxOf(stage)).height).toBeCloseTo(room, 0);
-    expect(room / height).toBeGreaterThanOrEqual(0.6);
+    // On a phone held sideways, the picture gets only what the rows of controls leave.
+    expect(room / height).toBeGreaterThanOrEqual(height < 400 ? 0.55 : 0.6);
   });
 }
 

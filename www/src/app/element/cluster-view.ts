@@ -20,7 +20,7 @@ import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements
 import { Fallback } from "./fallback.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
-import { fitsLine } from "./line-room.js";
+import { fitsLine, passOnPosterRoom } from "./line-room.js";
 import { Mistakes } from "./mistakes.js";
 import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
 import { Downloads } from "./parts/downloads.js";
@@ -108,6 +108,9 @@ export class ClusterView implements ReactiveController {
     host.addController(this);
     controller.observe({
       stateChanged: (before, after) => {
+        if (before.showsPoster !== after.showsPoster) {
+          passOnPosterRoom(host.renderRoot);
+        }
         if (DRAWS.some((name) => before[name] !== after[name])) {
           host.requestUpdate();
         }

@@ -40,7 +40,7 @@ export function guided(
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide && isFigure(guide);
-  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-only-error=${showsOnlyError} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-only-error=${showsOnlyError} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"

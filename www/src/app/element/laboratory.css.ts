@@ -49,7 +49,7 @@ export const laboratoryLayout = css`
     display: contents;
   }
   .laboratory raft-stage {
-    flex: 1 1 calc(var(--_good-height, 26rem) - var(--_form-growth, 0px) - var(--_line-growth, 0px));
+    flex: 1 1 calc(var(--_good-height, 26rem) + var(--_poster-room, 0px) - var(--_form-growth, 0px) - var(--_line-growth, 0px));
   }
   /* A low window shows a figure's picture with its caption. A frame may take its height from the figure, and a slide scales it. */
   @media (orientation: landscape) and (height < 32em) {
@@ -135,9 +135,14 @@ export const laboratoryLayout = css`
     align-content: center;
     background: var(--_tint);
   }
-  /* A poster's caption that is too long for its row grows away from the buttons. */
+  /* A poster's caption may reach the stage's edge. A longer one makes its row grow; see line-room.ts. */
+  .steps .line:has(> raft-now[previews]) {
+    height: auto;
+    min-height: var(--_line-row);
+  }
   raft-now[previews] {
     align-self: end;
+    margin-block-start: -0.5rem;
     background: var(--_ground);
   }
   .status b {

@@ -103,6 +103,9 @@ export const layout = css`
   .guided[data-compares] > :is(raft-stage, raft-guide-bar) {
     display: none;
   }
+  .guided raft-lessons {
+    grid-area: 1 / 1;
+  }
   .cluster.guided[data-compares] raft-guide {
     grid-area: 1 / 1;
     border: 0;
@@ -135,6 +138,28 @@ export const layout = css`
       content: "";
       grid-area: 1 / 1;
       min-height: max(200px, min(14rem, 29dvh));
+    }
+    /* On a phone held sideways, the narrow text column stands beside the stage. page.css has the same limits. */
+    @media screen and (width >= 36em) and (17em <= height < 30em) {
+      .cluster.guided.in-window:not([data-covered], [data-compares]) {
+        grid-template: minmax(auto, 1fr) max-content / 50% minmax(0, 1fr);
+      }
+      .guided.in-window:not([data-compares]) raft-guide {
+        position: sticky;
+        inset-block-start: 0;
+        grid-area: 1 / 1 / 3 / 2;
+        height: calc(100dvh - 2rem);
+        min-height: 0;
+        contain: size;
+        border-inline-end: 1px solid var(--_line);
+      }
+      .guided.in-window raft-stage {
+        grid-area: 1 / 2;
+      }
+      .guided.in-window raft-guide-bar {
+        grid-area: 2 / 2;
+        margin-block-end: 8px;
+      }
     }
   }
   @container ${WIDE} {

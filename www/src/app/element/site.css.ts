@@ -101,7 +101,12 @@ export const siteLayout = css`
     .laboratory.site {
       --_target: 2rem;
       --_gap: 0.125rem;
-      --_added-height: var(--freed-height);
+      /* The picture gives up the welcome's height, so that “Play” stays in the window. */
+      --_added-height: calc(var(--freed-height, 0px) - var(--welcome-height, 0px));
+    }
+    /* Beside the panel, the picture has no height to spare. */
+    .laboratory.site:has(> [data-panel="opened"]) {
+      --_added-height: 0px;
     }
   }
   @container ${WINDOW} {

@@ -29,7 +29,10 @@ export const menuStyle = css`
     overflow: auto;
     border: 1px solid var(--_line);
     border-radius: 10px;
-    background: var(--_surface);
+    /* A shadow shows that the list goes on. The first layer scrolls, and hides it at the list's end. */
+    background:
+      linear-gradient(var(--_surface), var(--_surface)) bottom / 100% 1.25rem no-repeat local,
+      linear-gradient(transparent, var(--_edge)) bottom / 100% 0.875rem no-repeat var(--_surface);
     color: var(--_ink);
     box-shadow: 0 8px 28px rgb(0 0 0 / 22%);
     scrollbar-width: thin;

@@ -1,0 +1,122 @@
+/** Every kind of screen of the site fills its window, and keeps its controls within reach. */
+import { fileURLToPath } from "node:url";
+import type { Page } from "@playwright/test";
+import { expect, nextFrames, test } from "../cluster.js";
+import { MORE, opener, openPanel, use } from "../menus.mjs";
+import { blankBandIn, obstaclesIn } from "./layout-faults.js";
+
+const REPORT = fileURLToPath(
+  new URL("../../../tests/saved/judged/old-answer.json", import.meta.url),
+);
+/** The tallest blank band, as a share of the window's height. */
+const BLANK_MAX = 0.15;
+
+interface Screen {
+  readonly name: string;
+  /** Without an address, the screen follows from the one before it. */
+  readonly address?: string;
+  readonly reach?: (page: Page) => Promise<unknown>;
+  /** The part that arrives last. */
+  readonly last: string;
+  /** The parts that must be in sight without scrolling. */
+  readonly inSight?: readonly string[];
+}
+
+test.use({ hasTouch: true });
+
+const STEP = ["raft-stage", "raft-guide .big"];
+const SHEET = { last: "raft-lessons .big", inSight: ["raft-lessons h2", "raft-lessons .big"] };
+
+const SCREENS: readonly Screen[] = [
+  {
+    name: "the first visit",
+    last: "raft-timeline",
+    inSight: [".welcome", "raft-stage", "raft-transport", "raft-timeline"],
+  },
+  {
+    name: "the laboratory's menu",
+    reach: (page) => opener(page, MORE).or(opener(page, "Share")).click(),
+    last: ".menu:popover-open",
+  },
+  { name: "the help", reach: (page) => use(page, "Help"), last: "raft-help [role=tab]" },
+  {
+    name: "the side panel",
+    reach: (page) => page.keyboard.press("Escape").then(() => openPanel(page)),
+    last: "raft-side-panel [role=tab]",
+  },
+  {
+    name: "the opening",
+    address: "#learn.lesson-1",
+    last: ".first-next",
+    inSight: [".first-next"],
+  },
+  { name: "a step", address: "#learn.lesson-2.1.2", last: "raft-guide .big", inSight: STEP },
+  {
+    name: "a task",
+    address: "#learn.lesson-1.1.5",
+    last: "raft-guide-bar form",
+    inSight: [...STEP, "raft-guide-bar form"],
+  },
+  { name: "a question", address: "#learn.lesson-1.6", last: ".answers", inSight: STEP },
+  {
+    name: "a wrong answer",
+    reach: async (page) => {
+      await page.locator(".answers button").first().click();
+      await page.locator("raft-guide .big").click();
+    },
+    last: "raft-guide .not",
+    inSight: [...STEP, 'role=button[name="Try again"]'],
+  },
+  { name: "two endings", address: "#learn.lesson-4.8.3", last: "raft-endings canvas" },
+  { name: "a clock's slider", address: "#learn.lesson-8.9", last: "raft-clock-trial canvas" },
+  { name: "a quiz", address: "#learn.lesson-4.quiz", ...SHEET, last: "raft-logs button" },
+  { name: "a lesson's end", address: "#learn.lesson-1.rule", ...SHEET },
+  { name: "all lessons", address: "#learn.lessons", ...SHEET },
+  { name: "all rules", address: "#learn.rules", ...SHEET },
+  { name: "the exam", address: "#learn.exam", ...SHEET },
+  { name: "grading", address: "#teachers", last: "raft-grading h3" },
+  { name: "ready exercises", address: "#teachers.ready", last: "raft-ready button" },
+  { name: "a new exercise", address: "#teachers.exercise", last: "raft-teachers a.button" },
+  { name: "exam results", address: "#teachers.exam", last: "raft-class p" },
+  { name: "the story editor", address: "#story", last: "[data-do=live]" },
+  { name: "your own Raft", address: "#own", last: "raft-own .room a" },
+  { name: "the workbench", address: "#own.stage.store", last: "raft-workbench button" },
+  {
+    name: "a report",
+    address: "#own.report",
+    reach: (page) => page.locator("raft-own .room input[type=file]").first().setInputFiles(REPORT),
+    last: "raft-report canvas",
+  },
+  { name: "the course's files", address: "#course", last: "raft-course button" },
+];
+
+for (const [width, height] of [
+  [1280, 800],
+  [375, 667],
+  [740, 360],
+] as const) {
+  test(`at ${width}×${height}, no screen has a blank band, a covered control or sideways scrolling`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto("./");
+    for (const { name, address, reach, last, inSight = [] } of SCREENS) {
+      if (address) {
+        await page.evaluate((address) => {
+          location.hash = address;
+          scrollTo(0, 0);
+        }, address);
+      }
+      await reach?.(page);
+      await page.locator(`${last}:visible`).first().waitFor();
+      await nextFrames(page, 3);
+      const all = page.locator("*");
+      expect.soft((await all.evaluateAll(blankBandIn)) / height, name).toBeLessThan(BLANK_MAX);
+      expect.soft(await all.evaluateAll(obstaclesIn), name).toEqual([]);
+      for (const part of inSight) {
+        await expect.soft(page.locator(part), `${name}: ${part}`).toBeInViewport({ ratio: 0.99 });
+      }
+    }
+  });
+}
