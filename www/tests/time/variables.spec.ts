@@ -9,11 +9,20 @@ import { perform } from "../../src/model/core/demonstrations.js";
 import { TRACKED_MAX } from "../../src/model/core/world/detail-cache.js";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
-import { choose, clickOnStage, expect, goTo, replica, view } from "../cluster.js";
+import {
+  choose,
+  clickOnStage,
+  expect,
+  goTo,
+  laidOut,
+  openAsVisitor,
+  replica,
+  view,
+} from "../cluster.js";
 import { host } from "../element/host-page.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { boxOf, overlap } from "../looks.js";
-import { openMenu } from "../menus.mjs";
+import { openHelp, openMenu } from "../menus.mjs";
 import { textIn, textsIn } from "../rendered.js";
 
 function listOf(lab: Laboratory, id: number) {
@@ -166,6 +175,31 @@ for (const width of [750, 360]) {
     await expect(menu).toHaveCount(0);
   });
 }
+
+test("the help's variables leave R2, and the messages on their way to it, in sight", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openAsVisitor(page);
+  for (const [width, height] of [
+    [1280, 800],
+    [390, 844],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await openHelp(cluster, "Explore");
+    await cluster.getByRole("button", { name: "Follow the paper's variables" }).click();
+    await cluster.locator(".variables").waitFor();
+    await laidOut(cluster);
+    const menu = await boxOf(cluster.locator("raft-action-menu"));
+    const [from, to] = [await boxOf(replica(cluster, 1)), await boxOf(replica(cluster, 2))];
+    expect.soft(overlap(menu, to), `R2 at ${width} px`).toBe(false);
+    for (const share of [0.35, 0.5, 0.65]) {
+      const x = from.x + from.width / 2 + share * (to.x - from.x);
+      const y = from.y + from.height / 2 + share * (to.y - from.y);
+      const message = { x: x - 6, y: y - 6, width: 12, height: 12 };
+      expect.soft(overlap(menu, message), `${share} of the way at ${width} px`).toBe(false);
+    }
+  }
+});
 
 test("a changed value can be read in the forced colours of a dark theme", async ({
   sharedPage: page,

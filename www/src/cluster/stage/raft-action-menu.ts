@@ -35,6 +35,7 @@ export class RaftActionMenu extends LitElement {
     opensAtVariables: { attribute: false },
     openers: { attribute: false },
     around: { attribute: false },
+    peers: { attribute: false },
     choose: { attribute: false },
     dismiss: { attribute: false },
     explained: { state: true },
@@ -47,6 +48,7 @@ export class RaftActionMenu extends LitElement {
   declare opensAtVariables: boolean | undefined;
   declare openers: readonly Opener[];
   declare around: Surroundings;
+  declare peers: Surroundings["peers"];
   declare choose: (item: MenuItem) => void;
   declare dismiss: () => void;
   /** The label of the item whose explanation is shown. The items themselves are rebuilt in each frame. */
@@ -201,7 +203,13 @@ export class RaftActionMenu extends LitElement {
   #place(): void {
     const { around, style, page } = this;
     const lines = this.renderRoot.querySelector(".variables, [role=menu]")?.textContent;
-    const placedFor = JSON.stringify([around, this.menu.title, lines, page || this.explained]);
+    const placedFor = JSON.stringify([
+      around,
+      this.peers,
+      this.menu.title,
+      lines,
+      page || this.explained,
+    ]);
     if (placedFor === this.#placedFor) {
       return;
     }
@@ -213,11 +221,13 @@ export class RaftActionMenu extends LitElement {
     // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
     const h = (this.#tallest || this.offsetHeight) + 1;
     const leastH = page > 0 ? LEAST_HEIGHT : h;
-    // Only the variables are read beside the logs.
+    // Only the variables are read beside the logs and the messages. They would rather cover a crashed replica.
     const logs = page === VARIABLES ? around.logs : undefined;
+    const peers = page === VARIABLES ? this.peers : undefined;
+    const replicas = peers ? [around.subject, ...peers] : around.replicas;
     const place = placeMenu(
       { w: this.offsetWidth, h, leastH },
-      { ...around, logs, visible: this.#visible() },
+      { ...around, logs, peers, replicas, visible: this.#visible() },
     );
     style.left = `${place.x}px`;
     style.top = `${place.y}px`;

@@ -23,6 +23,8 @@ export interface Surroundings {
   readonly replicas: readonly Disc[];
   /** The logs, if the menu should leave them in view because its values are read beside them. */
   readonly logs?: Rect | undefined;
+  /** The replicas whose links to the subject should stay in view, because their messages change its values. */
+  readonly peers?: readonly Disc[] | undefined;
   /** The part of the element that is within the window. By default, it is the stage. */
   readonly visible?: Rect;
 }
@@ -40,7 +42,9 @@ const HEIGHT_STEP = 60;
 /** The greatest distance from a menu to its subject. */
 export const REACH = 40;
 /** The cost of each pixel that a menu covers or hides, and of each pixel of distance to its subject. */
-const COST = { replica: 3, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
+const COST = { replica: 3, link: 0.25, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
+/** The radius of a message on its link. */
+const MESSAGE_RADIUS = 16;
 const DOT_SPACING = 6;
 
 /**
@@ -93,6 +97,7 @@ export function placeNextTo({ w, h: fullH, leastH = fullH }: Size, around: Surro
   const near = boxAround(subject);
   const within = (x: number) => Math.max(0, Math.min(Math.max(EDGE, x), width - EDGE - w));
   const [left, right] = [within(near.x - REACH - w), within(near.x + near.w + REACH)];
+  const links = linksOf(around);
   let best = { place: { x: left, y: near.y + near.h + GAP, w, h: fullH }, cost: Infinity };
   for (let h = fullH; h >= Math.min(fullH, leastH); h -= HEIGHT_STEP) {
     for (let x = left; x <= right; x += STEP) {
@@ -100,7 +105,8 @@ export function placeNextTo({ w, h: fullH, leastH = fullH }: Size, around: Surro
         const place = { x, y, w, h };
         const gap = gapBetween(discIn(place), subject);
         if (gap >= GAP && gap <= REACH) {
-          const cost = costOf(place, around) + COST.gap * gap + COST.scrolled * w * (fullH - h);
+          const cost =
+            costOf(place, around, links) + COST.gap * gap + COST.scrolled * w * (fullH - h);
           best = cost < best.cost ? { place, cost } : best;
         }
       }
@@ -171,19 +177,29 @@ function freeSpans(strip: Rect, taken: readonly Disc[]): { top: number; bottom: 
   return [...spans, { top, bottom: end }];
 }
 
+/** Returns a row of discs along each link from the subject to a peer. */
+function linksOf({ subject, peers = [] }: Surroundings): Disc[] {
+  return peers.flatMap(({ x, y }) =>
+    [0.3, 0.4, 0.5, 0.6, 0.7].map((share) => ({
+      x: subject.x + share * (x - subject.x),
+      y: subject.y + share * (y - subject.y),
+      r: MESSAGE_RADIUS,
+    })),
+  );
+}
+
 /** Weighs everything that a menu would cover. Among free places, one that is level with the subject wins. */
-function costOf(menu: Rect, around: Surroundings): number {
+function costOf(menu: Rect, around: Surroundings, links: readonly Disc[]): number {
   const stage = insideOf(around);
   const { subject, replicas, logs, visible = stage } = around;
   const box = discIn(menu);
   const area = menu.w * menu.h;
   // The square of the depth makes it cheaper to touch the rims of two replicas than to hide the name of one.
-  const covered = replicas.reduce(
-    (sum, disc) => sum + clamp(0, GAP - gapBetween(box, disc), 2 * disc.r) ** 2,
-    0,
-  );
+  const covered = (discs: readonly Disc[]) =>
+    discs.reduce((sum, disc) => sum + clamp(0, GAP - gapBetween(box, disc), 2 * disc.r) ** 2, 0);
   return (
-    COST.replica * covered +
+    COST.replica * covered(replicas) +
+    COST.link * covered(links) +
     COST.logs * (logs ? sharedArea(menu, logs) : 0) +
     COST.controls * (area - sharedArea(menu, stage)) +
     COST.invisible * (area - sharedArea(menu, visible)) +

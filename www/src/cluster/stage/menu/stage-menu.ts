@@ -3,6 +3,7 @@ import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
 import { COMMANDS, type Command } from "../../../model/core/commands.js";
+import type { Disc } from "../../../picture/paint/layout.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
 import { clusterRoot } from "../../ui/cluster-root.js";
@@ -89,6 +90,7 @@ export class StageMenu {
         .opensAtVariables=${state.opensAtVariables}
         .openers=${this.#openers(opened)}
         .around=${this.#around(stage, opened)}
+        .peers=${this.#peers(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}
         .dismiss=${() => this.#close(opened)}
         @keydown=${(event: KeyboardEvent) => this.#keydown(event, opened)}
@@ -109,6 +111,16 @@ export class StageMenu {
       subject: stage.place(subject) ?? { x: 0, y: height, r: 0 },
       replicas: replicas.flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? []),
     };
+  }
+
+  /** Returns the places of the other replicas that are up, if the subject is a replica. */
+  #peers(stage: Stage, subject: Subject): Disc[] | undefined {
+    const replicas = this.#host.controller.state.frame?.view.replicas ?? [];
+    return subject.kind === "replica"
+      ? replicas
+          .filter(({ id, status }) => id !== subject.id && status !== "crashed")
+          .flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? [])
+      : undefined;
   }
 
   #openers(subject: Subject): Opener[] {
