@@ -42,6 +42,7 @@ fn line(left_at: Moment, interventions: &[Intervention], digests: &[u32]) -> Lin
         after_events,
         at_us,
         action,
+        ..
     } in interventions
     {
         line.events.0.push(after_events.saturating_sub(last.events));
@@ -52,6 +53,10 @@ fn line(left_at: Moment, interventions: &[Intervention], digests: &[u32]) -> Lin
             events: after_events + 1,
             at_us: *at_us,
         };
+    }
+    if interventions.iter().any(|it| it.same_press) {
+        let flags = interventions.iter().map(|it| u64::from(it.same_press));
+        line.same_press = Column(flags.collect());
     }
     line
 }
@@ -105,9 +110,11 @@ fn interventions(line: &Line) -> Result<Vec<Intervention>, WireError> {
         events: Column(events),
         times_us: Column(times_us),
         actions,
+        same_press: Column(same_press),
         ..
     } = line;
-    if events.len() != actions.len() || times_us.len() != actions.len() {
+    let fits = |column: &[u64]| column.len() == actions.len();
+    if !(fits(events) && fits(times_us) && (same_press.is_empty() || fits(same_press))) {
         return Err(WireError::Nonsense);
     }
     let mut last = *left_at;
@@ -120,6 +127,7 @@ fn interventions(line: &Line) -> Result<Vec<Intervention>, WireError> {
             after_events,
             at_us,
             action: action.clone(),
+            same_press: same_press.get(interventions.len()) == Some(&1),
         });
         last = Moment {
             events: sum(after_events, 1)?,

@@ -132,6 +132,9 @@ pub(in crate::link) struct Line {
     pub(in crate::link) actions: Vec<Action>,
     /// The digest after each action. The list may be shorter than `actions`.
     pub(in crate::link) digests: Digests,
+    /// For each intervention, 1 if it comes from the same press as the previous one, and otherwise 0. Empty
+    /// if none does.
+    pub(in crate::link) same_press: Column,
 }
 
 record!(Line, "a part of a branch" {
@@ -143,6 +146,7 @@ record!(Line, "a part of a branch" {
     6: times_us,
     7: actions,
     8: digests,
+    9: same_press,
 });
 
 record!(Moment, "a part of a moment" { 1: events, 2: at_us });

@@ -20,6 +20,10 @@ pub struct Intervention {
     pub at_us: u64,
     /// The action that was performed.
     pub action: Action,
+    /// True if the action comes from the same press of a control as the previous one, like the restart of
+    /// “Crash and restart”. The replay ignores this.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub same_press: bool,
 }
 
 /// Runs the world until `until_events` events have happened, replaying the interventions on the way.
@@ -49,6 +53,7 @@ impl Intervention {
             after_events: world.events(),
             at_us: world.now_us(),
             action,
+            same_press: false,
         }
     }
 

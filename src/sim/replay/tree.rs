@@ -263,6 +263,11 @@ impl Tree {
         found
     }
 
+    /// Removes a branch that has neither interventions nor descendants. It can't be restored.
+    pub(super) fn discard(&mut self, id: BranchId) {
+        self.all.remove(&id);
+    }
+
     /// Deletes the branches in `ids`, which must be one branch and all its descendants. The deletion can be
     /// undone.
     pub(super) fn delete(&mut self, ids: &[BranchId]) {

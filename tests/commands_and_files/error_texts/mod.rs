@@ -298,6 +298,7 @@ fn what_is_refused_is_refused_in_plain_words() {
                 after_events: 5,
                 at_us: 1,
                 action: action.clone(),
+                same_press: false,
             };
             let recording = Recording::new(scenario, 1, vec![intervention]);
             if let Err(error) = recording.replay(9) {

@@ -105,7 +105,10 @@ fn done(branch: &mut Value, rng: &mut Pcg32, total: u64, since: &Value) {
         events += number(rng, 12);
         at_us += number(rng, 22);
         let action = action(rng, total);
-        let intervention = json!({ "after_events": events, "at_us": at_us, "action": action });
+        let mut intervention = json!({ "after_events": events, "at_us": at_us, "action": action });
+        if events % 7 == 0 {
+            intervention["same_press"] = json!(true);
+        }
         events += 1;
         intervention
     });

@@ -206,6 +206,7 @@ fn what_was_done_to_the_leader_by_hand_is_done_to_the_leader_of_each_seed() {
             after_events,
             at_us,
             action,
+            same_press: false,
         }
     });
     let recording = Recording::new(Scenario::default(), 7, done.to_vec());

@@ -1,4 +1,4 @@
-//! Lists, renames, deletes and restores the branches of a timeline.
+//! Lists, starts, renames, deletes and restores the branches of a timeline.
 
 use serde::Serialize;
 
@@ -7,7 +7,7 @@ use super::present::Timeline;
 use crate::property::violation::Violation;
 use crate::replay::error::TimelineError;
 use crate::replay::moment::Moment;
-use crate::replay::tree::{Branch, BranchId};
+use crate::replay::tree::{Branch, BranchId, ROOT};
 use crate::scenario::action::Action;
 
 /// All branches of a timeline, and the displayed moment.
@@ -93,6 +93,42 @@ impl Timeline {
             branches: self.tree.iter().map(view).collect(),
             deleted: deleted.collect(),
             room: count(self.tree.room()),
+        }
+    }
+
+    /// Starts an empty branch just before the displayed branch's intervention with this number, counted from
+    /// 0. Returns `None` if there is no such intervention. The display does not change.
+    ///
+    /// # Errors
+    /// [`TimelineError::TooManyBranches`].
+    pub fn branch_before(&mut self, number: usize) -> Result<Option<BranchId>, TimelineError> {
+        let Some(intervention) = self.tree.intervention(&self.now.line, number) else {
+            return Ok(None);
+        };
+        if self.tree.room() == 0 {
+            return Err(TimelineError::TooManyBranches);
+        }
+        let left_at = Moment {
+            events: intervention.after_events,
+            at_us: intervention.at_us,
+        };
+        let parent = self.now.line.part_at(left_at.events).branch;
+        let branch = Branch::beginning(Some(parent), left_at);
+        Ok(Some(self.tree.add(branch)))
+    }
+
+    /// Discards the branches that have no name, intervention or descendant, except for the first, the
+    /// displayed and the `spared` one. A seek in progress goes on.
+    pub fn discard_unused_branches(&mut self, spared: Option<BranchId>) {
+        let is_unused = |(id, branch): &(BranchId, &Branch)| {
+            let is_kept = [Some(ROOT), Some(self.shown()), spared].contains(&Some(*id));
+            let is_parent = self.tree.iter().any(|(_, it)| it.parent == Some(*id));
+            !is_kept && !is_parent && branch.name.is_empty() && branch.interventions.is_empty()
+        };
+        let unused = self.tree.iter().filter(is_unused).map(|(id, _)| id);
+        for branch in unused.collect::<Vec<_>>() {
+            self.copies.forget(branch, &mut self.to_drop);
+            self.tree.discard(branch);
         }
     }
 

@@ -131,6 +131,7 @@ fn an_impossible_recording_is_abandoned_where_it_fails() {
     let restart = |after_events, at_us| Intervention {
         after_events,
         at_us,
+        same_press: false,
         action: Action::Restart {
             replica: ReplicaId(1).into(),
         },
