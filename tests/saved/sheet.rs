@@ -57,3 +57,16 @@ fn a_homework_file_earns_its_points() {
         .replay(work["code"].as_str().unwrap());
     assert_eq!((replayed.seed, replayed.points()), (Some(4711), 4));
 }
+
+/// The student has sent a put to a chosen replica, and a second one directly to the busy leader.
+#[test]
+fn a_code_of_version_0_10_keeps_its_presses() {
+    let exercise = include_str!("files/0.10.0/presses.json");
+    let exercise = Lesson::read(exercise).expect("it is an exercise");
+    let mut replayer = Replayer::new(&exercise).expect("it can be graded");
+    let result = replayer.replay(include_str!("files/0.10.0/presses.code").trim());
+    let task = &result.tasks[0];
+    assert_eq!(task.solved.as_ref().map(|solved| solved.actions), Ok(0));
+    let presses = task.done.iter().filter(|action| !action.same_press);
+    assert_eq!((presses.count(), task.done.len()), (2, 9));
+}

@@ -5,6 +5,7 @@ use raftarium::document::Document;
 use raftarium::grading::Sheet;
 use raftarium::lesson::{Lesson, Task, grade, hand_in, is_exercise};
 use raftarium::link::{self, Shared, SharedView};
+use raftarium::raft::ReplicaId;
 use raftarium::sim::action::Action;
 use raftarium::sim::{Recording, SeekRequest, SeekTo, Timeline};
 
@@ -447,4 +448,81 @@ fn codes_are_found_in_texts_as_people_have_them() {
     );
     let error = Sheet::new(&exercise, "Ann\nBen").expect_err("there is none");
     assert_eq!(error.path, "codes");
+}
+
+/// Grades a student who makes one press with these actions and then crashes R3. Only one crash is allowed.
+/// `"deliver"` stands for the delivery of the newest message. Returns the number of actions that count.
+fn grade_press(actions: &[&str], is_marked: bool) -> Result<u64, String> {
+    let exercise = Lesson::from_json(
+        r#"{"title": "One crash", "recording": {"scenario": {}, "seed": 1, "behaviour": 5},
+            "steps": [{"at_us": 1000000, "say": "Crash R3.", "may": ["crash"], "task":
+                {"goal": {"replica": 3, "is": "crashed"}, "until_us": 2000000, "actions": 1}}]}"#,
+    )
+    .expect("it is valid");
+    let mut timeline = Timeline::follow(exercise.recording()).expect("it can be followed");
+    let there = SeekRequest::to(SeekTo::TimeUs(1_000_000));
+    timeline.seek(there).expect("it is a moment").finish();
+    for (number, &text) in actions.iter().enumerate() {
+        let action = if text == "deliver" {
+            let messages = timeline.world().messages().map(|message| message.id);
+            let message = messages.max().expect("one is in flight");
+            Action::Deliver { message }
+        } else {
+            Action::from_json(text).expect("it is an action")
+        };
+        timeline.apply(action).expect("it can be done");
+        if is_marked && number > 0 {
+            timeline.join_press();
+        }
+    }
+    let crash = Action::crash(ReplicaId(3));
+    timeline.apply(crash).expect("it can be done");
+    let code = hand_in(&exercise, &timeline.tree()).expect("it is short");
+    let graded = grade(&exercise, &code).expect("it is an exercise");
+    graded.solved.map(|solved| solved.actions)
+}
+
+const AIM: &str = r#"{"mislead": {"client": 1, "replica": 2}}"#;
+const GET: &str = r#"{"request": {"operation": {"get": {"key": "x"}}}}"#;
+const GROW: &str = r#"{"set_workload": {"workload": {"clients": 150}}}"#;
+const SHRINK: &str = r#"{"set_workload": {"workload": {}}}"#;
+
+#[test]
+fn the_press_of_a_request_is_allowed_and_not_counted() {
+    let direct_put = [
+        GROW,
+        SHRINK,
+        r#"{"mislead": {"client": 102, "replica": 2}}"#,
+        r#"{"request": {"client": 102, "operation": {"put": {"key": "x", "value": "1"}}}}"#,
+        r#"{"leave": {"client": 102}}"#,
+        "deliver",
+    ];
+    for press in [&[AIM, GET][..], &direct_put] {
+        assert_eq!(grade_press(press, true), Ok(1), "{press:?}");
+        // The codes of earlier versions mark no presses, and keep their scores.
+        assert!(grade_press(press, false).is_err(), "{press:?}");
+    }
+}
+
+#[test]
+fn a_forged_press_hides_no_action_behind_a_request() {
+    let crash = r#"{"crash": {"replica": 4}}"#;
+    let busier = r#"{"set_workload": {"workload": {"operations_per_second": 7}}}"#;
+    let forged: [&[&str]; 7] = [
+        &[GET, crash],
+        &[AIM, AIM],
+        &[GET, r#"{"leave": {"client": 1}}"#],
+        &[GET, GROW],
+        &[busier, GET, SHRINK],
+        &[
+            GROW,
+            r#"{"mislead": {"client": 2, "replica": 2}}"#,
+            GET,
+            SHRINK,
+        ],
+        &[crash, r#"{"crash": {"replica": 5}}"#],
+    ];
+    for press in forged {
+        assert!(grade_press(press, true).is_err(), "{press:?}");
+    }
 }
