@@ -122,7 +122,7 @@ test("an action on a poster is told without the changes that led to the poster",
     if (posterUs === undefined) {
       lab.goTo(POSTER_US);
     }
-    controller.steps.byHand(() => controller.attempt({ crash: { replica: 1 } }));
+    controller.attempt({ crash: { replica: 1 } });
     return controller.state.status;
   });
   expect(onRun).toMatch(/^R1 crashes/);

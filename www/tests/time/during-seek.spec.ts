@@ -1,4 +1,5 @@
 /** A press during a seek acts on the seek's target, and not on the moment that the seek is passing. */
+import words from "../../../src/text/en/status.json" with { type: "json" };
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { perform } from "../../src/model/core/demonstrations.js";
 import { expect } from "../cluster.js";
@@ -25,6 +26,9 @@ const puts = (lab: Laboratory) =>
 
 test("a quick second undo takes back one more action, and says so", ({ lab }) => {
   openLongRun(lab);
+  lab.awaitSeek();
+  // From the start, the first undo has a long way to go.
+  lab.controller.goTo(0);
   lab.awaitSeek();
   lab.controller.undo();
   expect(lab.controller.state.seeking).toBeDefined();
@@ -89,6 +93,29 @@ const PRESSES: Record<string, (lab: Laboratory) => unknown> = {
   saveScenario: (lab) => lab.controller.sharing.saveScenario(),
   demonstration: (lab) => perform("back", lab.controller),
 };
+
+test("no press acts during a seek that is too long to wait for", async ({ lab }) => {
+  const { controller } = lab;
+  openLongRun(lab);
+  lab.awaitSeek();
+  controller.attempt({ set_network: { quality: lab.view.network } });
+  const actions = lab.simulation.recording().interventions;
+  const presses: typeof PRESSES = {
+    ...PRESSES,
+    getHere: () => controller.requests.getHere(1),
+    attempt: () => controller.attempt(CRASH),
+    undoSetting: () => controller.undoSetting(),
+  };
+  controller.time.seek({ to: { time_us: 36_000_000_000 } });
+  const isScript = /script|simulation/;
+  for (const [name, press] of Object.entries(presses).filter(([name]) => !isScript.test(name))) {
+    controller.say("");
+    await press(lab);
+    expect(controller.state.seeking, name).toBeDefined();
+    expect(controller.state.status, name).toBe(words.still_replaying);
+    expect(lab.simulation.recording().interventions, name).toEqual(actions);
+  }
+});
 
 for (const [name, press] of Object.entries(PRESSES)) {
   test(`“${name}” has the same result during a seek as after it`, async ({ lab }) => {

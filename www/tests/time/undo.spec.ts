@@ -1,8 +1,10 @@
-/** “Undo” takes back one action of the user, on a branch of its own. */
+/** “Undo” takes back one press of the user, on a branch of its own. */
+import { choose, menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
+import { perform } from "../../src/model/core/demonstrations.js";
 import { captionsAt } from "../../src/model/core/time/captions.js";
 import { expect } from "../cluster.js";
-import { test } from "../laboratory/model.js";
+import { type Laboratory, test } from "../laboratory/model.js";
 
 test("an undone crash does not happen again, also after a reload, and its branch stays", ({
   lab,
@@ -53,6 +55,90 @@ test("each undo takes back one click, however many actions that click made", ({ 
     }
     expect(lab.simulation.branches().branches).toHaveLength(branches);
   }
+});
+
+function crashAndRestart({ controller }: Laboratory, id: number): void {
+  const subject = { kind: "replica", id } as const;
+  const menu = controller.frame && menuFor(subject, controller.frame, controller.state);
+  const item = menu?.items.find((item) => "name" in item && item.name === "reboot");
+  expect(item).toBeDefined();
+  if (item) {
+    choose(item, subject, controller);
+  }
+}
+
+for (const reloads of [false, true]) {
+  test(`presses at one instant are undone one by one${reloads ? " after a reload" : ""}`, ({
+    lab,
+  }) => {
+    const leader = lab.elect();
+    const presses = [
+      () => crashAndRestart(lab, leader),
+      () => lab.controller.attempt({ crash: { replica: 1 } }),
+      () => lab.controller.attempt({ restart: { replica: 1 } }),
+      () => lab.controller.attempt({ crash: { replica: 1 } }),
+      () => lab.controller.attempt({ pause: { replica: 3 } }),
+      () => perform("repair", lab.controller),
+    ];
+    const digests = presses.map((press) => {
+      const { digest } = lab;
+      press();
+      lab.controller.pause();
+      lab.drawFrame();
+      return digest;
+    });
+    if (reloads) {
+      lab.reload();
+    }
+    for (const digest of digests.toReversed()) {
+      lab.controller.undo();
+      lab.drawFrame();
+      expect(lab.digest).toBe(digest);
+    }
+    expect(lab.controller.state.status).toMatch(/crashes.*restarts/);
+  });
+}
+
+test("a put is told without the action that directs it, and a refused one records nothing", ({
+  lab,
+}) => {
+  const leader = lab.elect();
+  const tooLong = "1".repeat(4097);
+  lab.addForm(() => tooLong);
+  lab.submit({ put: { key: "x", value: tooLong } });
+  lab.controller.requests.putHere(leader);
+  expect(lab.simulation.recording().interventions).toEqual([]);
+
+  lab.submit({ put: { key: "x", value: "1" } });
+  expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
+  expect(lab.controller.state.status).not.toContain("next request");
+  // While the user waits, a leader's put comes from another client.
+  lab.controller.requests.putHere(leader);
+  expect(lab.simulation.recording().interventions).toHaveLength(2);
+});
+
+test("an undo replays about as many events as a step back, and keeps the side panel's tab", ({
+  lab,
+}) => {
+  const { controller } = lab;
+  const eventsReplayedBy = (press: () => void) => {
+    const { simulation } = lab;
+    const before = simulation.replayed;
+    press();
+    lab.awaitSeek();
+    return lab.simulation.replayed - (lab.simulation === simulation ? before : 0);
+  };
+  lab.goTo(120_000_000);
+  lab.awaitSeek();
+  controller.askWhyNow();
+  lab.submit({ put: { key: "x", value: "1" } });
+  const stepBack = eventsReplayedBy(() => controller.steps.back());
+  controller.step();
+  const undo = eventsReplayedBy(() => controller.undo());
+  expect(lab.simulation.recording().interventions).toEqual([]);
+  expect(lab.view.events).toBeGreaterThan(20 * stepBack);
+  expect(undo).toBeLessThanOrEqual(stepBack);
+  expect(controller.state.tab).toBe("inspect");
 });
 
 test("an undo revives no captions", ({ lab }) => {

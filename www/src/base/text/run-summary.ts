@@ -9,7 +9,7 @@ import { joined, say } from "./say.js";
 const NAMED_MAX = 3;
 
 /** Returns the actions as their author saw them, each with its sentence. */
-export function describedActions(actions: readonly Intervention[], tickUs: number) {
+export function describedActions(actions: readonly Intervention[], tickUs: number | undefined) {
   return joinPuts(actions, ({ action }) => action)
     .filter(({ action }) => !("mislead" in action))
     .map((done) => ({

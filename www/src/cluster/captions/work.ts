@@ -44,7 +44,7 @@ export class Work {
 
   private constructor(controller: Controller) {
     this.#controller = controller;
-    // “Undo” and a return to the screen also replace the run, but keep its draft.
+    // A return to the screen also replaces the run, but keeps its draft.
     let isLeaving = false;
     controller.observe({
       leaving: () => {

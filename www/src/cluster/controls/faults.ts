@@ -81,7 +81,7 @@ export class RaftFaults extends Part {
     const press = ({ detail: clicks }: MouseEvent) => {
       // By the second click of a double click, the button may name another replica.
       if (isPossible && clicks <= 1) {
-        this.controller.steps.byHand(() => this.controller.attempt(action));
+        this.controller.attempt(action);
       }
     };
     // A button with the attribute `disabled` would lose the focus.

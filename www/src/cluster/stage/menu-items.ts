@@ -19,7 +19,7 @@ import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
-import { isBusy } from "../../model/core/requests.js";
+import { isBusy } from "../../model/core/request-presses.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -76,18 +76,14 @@ export function menuFor(
 
 /** Performs the item that the user has chosen in a subject's menu. */
 export function choose(item: MenuItem, subject: Subject, controller: Controller): void {
-  controller.steps.byHand(() => {
-    if ("command" in item) {
-      item.command.run(controller, subject);
-    } else if (controller.attempt(item.action)) {
-      if (item.reverse) {
-        controller.attempt(item.reverse);
-      }
-      if ("partition" in item.action) {
-        controller.select([]);
-      }
-    }
-  });
+  if ("command" in item) {
+    item.command.run(controller, subject);
+    return;
+  }
+  const { action, reverse } = item;
+  if (controller.press(action, ...(reverse ? [reverse] : [])) && "partition" in action) {
+    controller.select([]);
+  }
 }
 
 function wholeMenu(
@@ -179,9 +175,7 @@ function shortcuts(
     refused,
   });
   const reboot = item("reboot", (controller) => {
-    if (controller.attempt({ crash: { replica } })) {
-      controller.attempt({ restart: { replica } });
-    }
+    controller.press({ crash: { replica } }, { restart: { replica } });
   });
   const waiting = isBusy(view) ? menuWords.still_waiting : undefined;
   return [
@@ -208,8 +202,7 @@ function healAll({ cuts, clogs }: View): MenuItem[] {
     : [
         {
           label: command.label(),
-          // Both `choose` and the command itself would tell the step.
-          command: { run: (controller) => void controller.attempt({ heal_all: {} }) },
+          command,
           group: actions.group_network,
           what: sentence(command.help()),
         },

@@ -94,12 +94,11 @@ export class RaftPartition extends Part {
       return nothing;
     }
     const item = partitionItem(selected);
-    const partition = () =>
-      controller.steps.byHand(() => {
-        if (controller.attempt(item.action)) {
-          controller.split(false);
-        }
-      });
+    const partition = () => {
+      if (controller.attempt(item.action)) {
+        controller.split(false);
+      }
+    };
     const all = selected.length === frame?.view.replicas.length;
     return html`<div role="group" ?data-choosing=${this.isChoosing} aria-label=${words.partition}>
       ${

@@ -195,7 +195,7 @@ export const COMMANDS = {
   },
   healAll: {
     ...named("heal_all", "h"),
-    run: (controller) => controller.steps.byHand(() => controller.attempt({ heal_all: {} })),
+    run: (controller) => void controller.attempt({ heal_all: {} }),
   },
   olderEntries: {
     ...named("older_entries", "o"),

@@ -112,14 +112,14 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     if (!view || view.violation) {
       return undefined;
     }
-    controller.attempt({ heal_all: {} });
-    for (const { id: replica, status } of view.replicas) {
-      if (status !== "running") {
-        controller.attempt(
-          status === "paused" ? { resume: { replica } } : { restart: { replica } },
-        );
-      }
-    }
+    // A replica with a damaged disk can't restart, and must not keep the others down.
+    const stopped = view.replicas.filter(({ status, corrupt }) => status !== "running" && !corrupt);
+    controller.press(
+      { heal_all: {} },
+      ...stopped.map(({ id: replica, status }) =>
+        status === "paused" ? { resume: { replica } } : { restart: { replica } },
+      ),
+    );
     controller.play();
     return words.repaired;
   },

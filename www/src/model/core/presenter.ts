@@ -161,9 +161,8 @@ export class Presenter implements FrameSink {
     for (const observer of store.observers) {
       observer.moved?.();
     }
-    // The status belongs to the moment that the run has left, unless this is the replay that “Undo” or a link began.
-    const kind = store.state.statusLine?.kind;
-    if (from || (kind !== "undone" && kind !== "summary")) {
+    // The status belongs to the moment that the run has left, unless this is the replay that a link began.
+    if (from || store.state.statusLine?.kind !== "summary") {
       status.clear();
     }
     if (!found) {

@@ -1,25 +1,31 @@
 /** Every way to send a request. Those to a chosen replica consist of ordinary actions, so links and files replay them. */
 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Answer, Operation, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
-import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
+import type { Action, Answer, Operation, ReadMode, ReplicaView } from "../../../pkg/raftarium.js";
+import { directPutText } from "../../base/text/events/direct-puts.js";
 import { shownError } from "../../base/text/failures.js";
 import { answerText, operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
-import { readMessages } from "../../base/wasm/in-flight.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { reachesMajority } from "../../base/wasm/reach.js";
 import type { By } from "./activity.js";
 import type { Uses } from "./modules.js";
+import {
+  deliverRequest,
+  handOver,
+  leads,
+  needsOtherClient,
+  type Pressing,
+  type RequestAction,
+  requestAt,
+} from "./request-presses.js";
 import { RAFTSCOPE } from "./state.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The key of the numbered commands, which an element without a form sends. */
 const KEY = "n";
-/** Clients are added in batches, because each addition restarts the workload. */
-const BATCH = 50;
 
 interface Choices {
   /** The replica that gets the request. By default, the leader gets it. */
@@ -88,41 +94,57 @@ export class Requests {
   /** Sends the request of the user's form. Resolves when the form has nothing more to wait for, and rejects like `ask`. */
   async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
     const { store, actions } = this.#uses;
-    store.set({ hasRequested: true });
-    actions.prepare("person");
-    if ("put" in operation && this.putBesideWaiting(operation, target)) {
-      return undefined;
-    }
-    if (target !== undefined) {
-      actions.attempt({ mislead: { client: PERSON, replica: target } });
-    } else if (!this.misledTo) {
-      this.aimAtLeader();
-    }
-    return this.ask(operation, reads, "person", true);
+    return actions.press(() => {
+      store.set({ hasRequested: true });
+      if (this.#accepts({ request: { operation, reads } })) {
+        if ("put" in operation && this.putBesideWaiting(operation, target)) {
+          return undefined;
+        }
+        if (target !== undefined) {
+          actions.attemptQuietly({ mislead: { client: PERSON, replica: target } });
+        } else if (!this.misledTo) {
+          this.aimAtLeader();
+        }
+      }
+      return this.ask(operation, reads, "person", true);
+    });
   }
 
-  /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
+  /** Sends the form's put to a replica. */
   putHere(replica: number): void {
-    const { store, live, actions } = this.#uses;
-    actions.finishSeek();
-    const { form } = this;
-    const put = form?.takePut();
-    const { run } = live;
-    const view = run?.look((world) => world.view());
-    if (!run || !view || (form && !put)) {
-      return;
-    }
-    const { role, status } = view.replicas[replica - 1] ?? {};
-    const leads = role === "leader" && status === "running";
-    // Labs count entries, so their puts are appended at once, and never retried.
-    if (leads && (!put || store.state.source === RAFTSCOPE)) {
-      this.#requestAt(replica, put);
-    } else if (leads && put && isBusy(view)) {
-      // The user's earlier request may be on its way here, and must not be overtaken.
-      this.#deliverRequest(PERSON, replica);
-      this.#putByOther(replica, put);
+    const { store, live, status, actions } = this.#uses;
+    actions.press(() => {
+      const { form } = this;
+      const { run } = live;
+      const view = run?.look((world) => world.view());
+      const operation = run && (form ? form.takePut() : numberedPut(run));
+      if (!view || !operation) {
+        return;
+      }
+      // Labs count entries, so their puts are appended at once, and never retried.
+      const isLab = !form || store.state.source === RAFTSCOPE;
+      if (!leads(view, replica) || !this.#accepts({ request: { operation } })) {
+        this.#sendTo(replica, operation);
+      } else if (isLab) {
+        this.#handOver(replica, operation);
+      } else if (needsOtherClient(view, replica, operation)) {
+        this.sendAt(replica, { request: { operation } });
+        status.show(putByOtherText(operation), "remark");
+      } else {
+        this.#sendTo(replica, operation);
+      }
+    });
+  }
+
+  /** Sends a request to a replica, as `requestAt` does. Only the run reports the answer. */
+  sendAt(replica: number, action: RequestAction): void {
+    if (this.#accepts(action)) {
+      this.#press(replica, action.request.operation, (pressing) =>
+        requestAt(pressing, replica, action),
+      );
     } else {
-      this.#sendTo(replica, put ?? numberedPut(run));
+      // This shows the reason.
+      this.#uses.actions.attempt(action);
     }
   }
 
@@ -140,11 +162,11 @@ export class Requests {
     const view = run?.look((world) => world.view());
     const leader = view?.replicas.find(({ id }) => id === (target ?? view.leader));
     const { current, queued, away } = view?.clients[PERSON - 1] ?? {};
-    const leads = leader?.role === "leader" && leader.status === "running";
     if (
       !run ||
       !view ||
-      !leads ||
+      !leader ||
+      !leads(view, leader.id) ||
       !current ||
       queued ||
       away ||
@@ -160,9 +182,10 @@ export class Requests {
     const isInOrder =
       "get" in current.operation ||
       holdsRequest(run, leader, current.sequence) ||
-      this.#deliverRequest(PERSON, leader.id);
+      deliverRequest(this.#pressing(run), PERSON, leader.id);
     if (isInOrder) {
-      this.#putByOther(leader.id, put);
+      this.#handOver(leader.id, put);
+      this.#uses.status.show(putByOtherText(put), "remark");
     }
     return isInOrder;
   }
@@ -173,7 +196,7 @@ export class Requests {
     const view = live.run?.look((world) => world.view());
     const leader = view?.violation ? undefined : view?.leader;
     if (leader !== undefined && leader !== view?.clients[PERSON - 1]?.believed_leader) {
-      actions.attemptQuietly({ mislead: { client: PERSON, replica: leader } });
+      actions.press(() => actions.attemptQuietly({ mislead: { client: PERSON, replica: leader } }));
     }
   }
 
@@ -216,19 +239,19 @@ export class Requests {
     );
   }
 
-  #putByOther(replica: number, put: Operation): void {
-    this.#requestAt(replica, put);
-    this.#uses.status.show(say(words.put_by_other, { request: operationText(put) }), "remark");
+  /** True if the world would take a request. A press asks first, so that a refused request records nothing. */
+  #accepts(request: RequestAction): boolean {
+    return this.#uses.live.run?.look((world) => world.refusal(request) === undefined) ?? false;
   }
 
   async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
-    const { live, session, actions } = this.#uses;
+    const { session, actions } = this.#uses;
     actions.prepare("host");
     try {
       const run = session.world();
       // ANCHOR: request
       const sequence = run.call("request", operation, PERSON, reads);
-      live.loop?.resync();
+      actions.applied(run);
       return run.answerTo(sequence);
       // ANCHOR_END: request
     } catch (error) {
@@ -237,53 +260,36 @@ export class Requests {
     }
   }
 
-  /**
-   * Hands a new command to a replica at once. Its client is outside the workload and leaves after sending,
-   * because a retry could append a second entry, or bring back one that was overwritten.
-   */
-  #requestAt(replica: number, put?: Operation): void {
+  #handOver(replica: number, put: Operation): void {
+    this.#press(replica, put, (pressing) => handOver(pressing, replica, put));
+  }
+
+  /** Lets `send` apply the actions of one press, and then reports the request that it returns. */
+  #press(replica: number, operation: Operation, send: (pressing: Pressing) => Action | undefined) {
     const { store, actions, time } = this.#uses;
-    store.set({ hasRequested: true });
-    actions.withWorld((run) => {
+    const sendAndReport = (run: RunningWorld) => {
+      store.set({ hasRequested: true });
       const branch = run.call("branches").shown;
-      const { clients, workload } = run.call("view");
-      const last = Math.max(clients.at(-1)?.id ?? PERSON, RESERVED);
-      const client = last + 1;
-      const aim = { mislead: { client, replica } };
-      if (run.call("refusal", aim) !== undefined) {
-        // Only a larger workload adds clients, and they remain when it shrinks again.
-        const larger = { ...workload, clients: Math.ceil(last / BATCH) * BATCH };
-        run.call("apply", { set_workload: { workload: larger } });
-        run.call("apply", { set_workload: { workload } });
-      }
-      run.call("apply", aim);
-      const operation = put ?? numberedPut(run);
-      const isSent = actions.attempt({ request: { client, operation } });
-      if (isSent && actions.attemptQuietly({ leave: { client } })) {
-        this.#deliverRequest(client, replica);
-      }
+      const action = send(this.#pressing(run));
       // A new branch would be named after its first action, which only prepares the client.
       const { shown } = run.call("branches");
       if (shown !== branch) {
         time.rename(shown, withoutStop(directPutText({ replica, operation })));
       }
-    });
+      if (action) {
+        actions.report("person", { acted: { action } }, { done: {} });
+      }
+    };
+    actions.press(() => actions.withWorld(sendAndReport));
   }
 
-  /** Delivers a client's request at once. Returns false if none is on its way to this replica. */
-  #deliverRequest(client: number, replica: number): boolean {
-    const { live, actions } = this.#uses;
-    const sent = live.run
-      ?.look((world) => readMessages(world.messages(), Number.POSITIVE_INFINITY))
-      ?.findLast(({ from, to }) => from === -client && to === replica);
-    return sent !== undefined && actions.attemptQuietly({ deliver: { message: sent.id } });
+  #pressing({ simulation }: RunningWorld): Pressing {
+    return { world: simulation, apply: (action) => this.#uses.actions.attemptQuietly(action) };
   }
 }
 
-/** True if a new request of the user would be queued, and would later go to whichever replica then seems to lead. */
-export function isBusy({ clients }: Pick<View, "clients">): boolean {
-  const client = clients[PERSON - 1];
-  return Boolean(client?.current || client?.queued);
+function putByOtherText(put: Operation): string {
+  return say(words.put_by_other, { request: operationText(put) });
 }
 
 /** True if the user's request is among a replica's uncommitted entries. */

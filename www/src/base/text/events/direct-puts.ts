@@ -20,7 +20,7 @@ export function directPutText({ replica, operation }: DirectPut): string {
   });
 }
 
-/** Keeps only the last action of each direct put, and gives it the field `put`. `requestAt` makes those actions. */
+/** Keeps only the last action of each direct put, and gives it the field `put`. `handOver` makes those actions. */
 export function joinPuts<T extends { at_us: number }>(
   items: readonly T[],
   actionOf: (item: T) => Action | undefined,

@@ -278,7 +278,9 @@ export class Hunt extends EventTarget {
   }
 
   #here(): Origin | undefined {
-    this.controller.time.finishSeek();
+    if (!this.controller.time.finishSeek()) {
+      return undefined;
+    }
     return this.controller.run?.look((world) => {
       const { shown, now } = world.branches();
       return { branch: shown, from: now, recording: world.recording(), view: world.view() };

@@ -21,16 +21,15 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-type Needs = Uses<
-  "store" | "live" | "status" | "pace" | "actions" | "time" | "narrator" | "poster"
->;
+type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "narrator">;
 
 export class Steps {
   readonly #uses: Needs;
 
   constructor(uses: Needs) {
     this.#uses = uses;
-    const { store } = uses;
+    const { store, actions } = uses;
+    actions.watchPress = () => this.#watchPress();
     const forget = () => store.state.beforeStep && store.set({ beforeStep: undefined });
     store.observe({
       moved: forget,
@@ -97,30 +96,33 @@ export class Steps {
     });
   }
 
-  /** Lets `act` apply the user's actions. If the run is paused and its steps move by events, tells them as a step. */
-  byHand(act: () => void): void {
-    const { store, live, status, actions, narrator, poster } = this.#uses;
-    // Under a poster, the run waits at its start. The events up to the poster are not the action's.
-    poster.enter();
+  /** Returns a function that tells the coming press as a step, if the run is paused and its steps move by events. */
+  #watchPress(): (() => void) | undefined {
+    const { store, live, status, actions, narrator } = this.#uses;
     const isTold = () =>
       !store.state.playing && narrator.room?.line === "reserved" && !narrator.isOn;
-    const run = isTold() && actions.finishSeek() ? live.run : undefined;
+    const run = isTold() ? live.run : undefined;
     const start = run?.look((world) => ({
       events: world.events,
       replicas: readReplicas(run),
       messages: world.messages(),
     }));
-    act();
-    // A host's listener may have played the run, or opened another.
-    if (run && start && run === live.run && run.now.events > start.events && isTold()) {
-      actions.withWorld(() => {
-        const notices = noticesOf(run, run.now.events, start.events + 1);
-        store.set({ beforeStep: start.replicas });
-        // An action clears the line, so any text there is a remark on that action.
-        const texts = [stepText(run, { due: "", notices }, start), store.state.status];
-        status.show(joined("sentences", texts), "step_forwards");
-      });
+    if (!run || !start) {
+      return undefined;
     }
+    const tell = () => {
+      const notices = withoutAim(noticesOf(run, run.now.events, start.events + 1));
+      store.set({ beforeStep: start.replicas });
+      // An action clears the line, so any text there is a remark on that action.
+      const texts = [stepText(run, { due: "", notices }, start), store.state.status];
+      status.show(joined("sentences", texts), "step_forwards");
+    };
+    return () => {
+      // A host's listener may have played the run, or opened another.
+      if (run === live.run && run.now.events > start.events && isTold()) {
+        actions.withWorld(tell);
+      }
+    };
   }
 
   /** Goes back one event. */
@@ -170,25 +172,8 @@ export class Steps {
       if (events === 0) {
         status.show(words.at_the_start);
       } else {
-        this.#afterSeek(describe);
+        time.afterSeek(describe);
       }
-    });
-  }
-
-  /** Calls `arrived` once no seek is in progress. In a long run, one step back takes several frames. */
-  #afterSeek(arrived: () => void): void {
-    const { store } = this.#uses;
-    if (!store.state.seeking) {
-      arrived();
-      return;
-    }
-    const leave = store.observe({
-      drawFrame: () => {
-        if (!store.state.seeking) {
-          leave();
-          arrived();
-        }
-      },
     });
   }
 }
@@ -227,4 +212,11 @@ function isDrawn(run: RunningWorld, client: number): boolean {
 function noticesOf(run: RunningWorld, last: number, first = last): Notice[] {
   const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= last);
   return joinPuts(past, actionIn).filter(({ event }) => event >= first);
+}
+
+/** Drops the notice of the action that has directed a press's request to a replica. */
+function withoutAim(notices: Notice[]): Notice[] {
+  const has = (name: string, notice: Notice) => name in (actionIn(notice) ?? {});
+  const isRequest = notices.some((notice) => has("request", notice));
+  return isRequest ? notices.filter((notice) => !has("mislead", notice)) : notices;
 }

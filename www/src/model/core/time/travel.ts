@@ -140,6 +140,23 @@ export class TimeTravel {
     return this.#uses.actions.finishSeek();
   }
 
+  /** Calls `arrived` once no seek is in progress. In a long run, one step back takes several frames. @internal */
+  afterSeek(arrived: () => void): void {
+    const { store } = this.#uses;
+    if (!store.state.seeking) {
+      arrived();
+      return;
+    }
+    const leave = store.observe({
+      drawFrame: () => {
+        if (!store.state.seeking) {
+          leave();
+          arrived();
+        }
+      },
+    });
+  }
+
   /** Cancels the current seek, and stays at the moment that it has reached. */
   cancel(): void {
     const { live, actions } = this.#uses;
@@ -239,7 +256,9 @@ export class TimeTravel {
    */
   #changeBranches(change: (run: RunningWorld) => void): boolean {
     const { live, actions } = this.#uses;
-    actions.finishSeek();
+    if (!actions.finishSeek()) {
+      return false;
+    }
     return actions.withWorld((run) => {
       const before = run.now;
       change(run);

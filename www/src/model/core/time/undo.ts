@@ -1,18 +1,15 @@
-/**
- * Takes back the last action of the shown branch. The core starts a branch only with an action, so the
- * branch without one is added to the recording, which is then replayed. A host would take that for a
- * new run, so only our own site offers it.
- */
+/** Takes back the last press of the shown branch. The run goes back to the moment before it, on a new, empty branch. */
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { Intervention, Moment, Recording } from "../../../../pkg/raftarium.js";
-import { actionText } from "../../../base/text/actions.js";
-import { directPutText, joinPuts } from "../../../base/text/events/direct-puts.js";
+import { pressesOf, pressText } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
 
+type Needs = Uses<"store" | "live" | "status" | "actions" | "time" | "narrator">;
+
 /** `figure` holds the actions of a figure that is being revised. Taking back a change to it restores its later ones. */
-export function undoLastAction(
-  { status, pace, actions, session }: Uses<"status" | "pace" | "actions" | "session">,
+export function undoLastPress(
+  { store, live, status, actions, time, narrator }: Needs,
   figure: readonly Intervention[],
 ): void {
   if (!actions.finishSeek()) {
@@ -20,51 +17,41 @@ export function undoLastAction(
   }
   actions.withWorld((run) => {
     const done = run.call("recording").interventions ?? [];
-    const last = lastAction(done, run.scenario.timing.tick_us);
-    if (!last) {
+    const press = pressesOf(done).at(-1);
+    if (!press) {
       status.show(words.no_action);
       return;
     }
-    const tree = run.call("tree");
-    const branch = branchOf(figure, tree);
-    const restoresFigure = branch !== undefined && firstDiffersAt(last.before, done, figure);
-    if (!restoresFigure && run.call("branches").room === 0) {
+    const moment = { events: press[0].after_events, at_us: press[0].at_us };
+    const { branches, room } = run.call("branches");
+    const figureBranch = branches[placeOf(figure, run.call("tree"))]?.id;
+    const restoresFigure = figureBranch !== undefined && firstDiffersAt(moment, done, figure);
+    if (!restoresFigure && room === 0) {
       status.show(words.no_room_to_undo);
-    } else {
-      pace.pause();
-      session.replace(
-        restoresFigure
-          ? { ...tree, shown: { branch, ...last.before } }
-          : forkedAt(tree, last.before, branch),
-      );
-      status.show(say(words.action_undone, { action: last.text }), "undone");
+      return;
     }
+    const branch = restoresFigure
+      ? figureBranch
+      : run.call("branchBefore", done.length - press.length);
+    narrator.forgetAfter(moment);
+    store.set({ undoable: [], comparison: undefined });
+    time.seek({ branch, to: { moment } });
+    // The branches of earlier undos would otherwise pile up.
+    run.call("discardUnusedBranches", figureBranch);
+    run.checkpoint();
+    store.set(time.now());
+    time.afterSeek(() => {
+      // The seek may have been cancelled, or the user may have gone elsewhere.
+      if (run === live.run && run.now.events === moment.events) {
+        const action = pressText(press, run.scenario.timing.tick_us);
+        status.show(say(words.action_undone, { action }), "undone");
+      }
+    });
   });
 }
 
-/** Describes the last action, and finds the moment before it. One click may have made several interventions. */
-function lastAction(done: readonly Intervention[], tickUs: number) {
-  const joined = joinPuts(done, ({ action }) => action);
-  const last = joined.pop();
-  if (!last) {
-    return undefined;
-  }
-  const previous = joined.at(-1);
-  const keptUntil = joined.at(previous && prepares(previous, last) ? -2 : -1)?.after_events ?? -1;
-  const first = done.find(({ after_events }) => after_events > keptUntil) ?? last;
-  return {
-    before: { events: first.after_events, at_us: first.at_us },
-    text: last.put ? directPutText(last.put) : actionText(last.action, tickUs),
-  };
-}
-
-/** True if the form has aimed the user's client for a request. */
-function prepares(one: Intervention, next: Intervention): boolean {
-  return one.at_us === next.at_us && "mislead" in one.action && "request" in next.action;
-}
-
-/** Returns the number of the branch that has all of a figure's actions. */
-function branchOf(figure: readonly Intervention[], tree: Recording): number | undefined {
+/** Returns the position of the branch that has all of a figure's actions, or -1. */
+function placeOf(figure: readonly Intervention[], tree: Recording): number {
   const actionsByBranch = [tree.interventions ?? []];
   for (const { parent, left_at, interventions } of tree.branches ?? []) {
     actionsByBranch.push([
@@ -73,8 +60,9 @@ function branchOf(figure: readonly Intervention[], tree: Recording): number | un
     ]);
   }
   // The author may have added actions at the figure's end, which a later branch has taken back.
-  const branch = actionsByBranch.findLastIndex((actions) => beginsWith(actions, figure));
-  return figure.length > 0 && branch >= 0 ? branch : undefined;
+  return actionsByBranch.findLastIndex(
+    (actions) => figure.length > 0 && beginsWith(actions, figure),
+  );
 }
 
 /** True if the action at this moment is the first that differs from the figure's, and has displaced some of those. */
@@ -95,28 +83,4 @@ function actionsBefore({ events }: Moment, actions: readonly Intervention[]): In
 
 function beginsWith(actions: readonly Intervention[], first: readonly Intervention[]): boolean {
   return JSON.stringify(actions.slice(0, first.length)) === JSON.stringify(first);
-}
-
-/** Returns the recording with a new, empty branch, which leaves the shown one at a moment and is shown instead. */
-function forkedAt(tree: Recording, moment: Moment, figureBranch: number | undefined): Recording {
-  const old = tree.branches ?? [];
-  // The first branch has the number 0, and is not in the list.
-  const ownerOf = (number: number): number => {
-    const branch = old[number - 1];
-    return branch && branch.left_at.events >= moment.events ? ownerOf(branch.parent) : number;
-  };
-  const fork = { parent: ownerOf(tree.shown?.branch ?? 0), left_at: moment, interventions: [] };
-  // The branches of earlier undos are dropped if they were never used, so that they don't pile up.
-  const kept = old.filter(
-    ({ name, interventions }, at) =>
-      name ||
-      interventions.length > 0 ||
-      at + 1 === figureBranch ||
-      [...old, fork].some(({ parent }) => parent === at + 1),
-  );
-  const branches = [...kept, fork].map((branch) => {
-    const parent = old[branch.parent - 1];
-    return { ...branch, parent: parent ? kept.indexOf(parent) + 1 : 0 };
-  });
-  return { ...tree, branches, shown: { branch: branches.length, ...moment } };
 }

@@ -55,6 +55,9 @@ const TOUCHES = new Set<MethodName>([
   "seek",
   "seekOn",
   "seekCancel",
+  "joinPress",
+  "branchBefore",
+  "discardUnusedBranches",
   "renameBranch",
   "deleteBranch",
   "restoreBranch",
@@ -110,9 +113,7 @@ export class RunningWorld {
   /** Called when the host applies an action or sends a request through its handle. @internal */
   scripted: () => void = () => undefined;
   /** The interventions with which the world was opened. @internal */
-  openedActions: Interventions;
-  /** The number of events that the world shares with the one that it has replaced, as after “Undo”. @internal */
-  keptEvents = 0;
+  readonly openedActions: Interventions;
   /** The error with which the core failed, if it failed during a call on this world. */
   cause: unknown;
 
