@@ -14,6 +14,25 @@ export function textIn(template: unknown): string {
   return withoutTags(markupOf(template));
 }
 
+/** Returns the listeners of a template, each with the markup of its own tag up to it, and the text of its template. */
+export function listenersIn(
+  value: unknown,
+): { tag: string; text: string; call(event: object): void }[] {
+  if (Array.isArray(value)) {
+    return value.flatMap(listenersIn);
+  }
+  if (!(isTemplateResult(value) && "strings" in value)) {
+    return [];
+  }
+  return value.values.flatMap((part, at) => {
+    const before = value.strings.slice(0, at + 1).join("");
+    const tag = before.slice(before.lastIndexOf("<"));
+    return typeof part === "function"
+      ? [{ tag, text: textIn(value), call: (event: object) => part(event) }]
+      : listenersIn(part);
+  });
+}
+
 function withoutTags(markup: string): string {
   const text = markup.replaceAll(/<[^>]*>/g, "").replaceAll(/\s+/g, " ");
   return text.replaceAll("&lt;", "<").replaceAll("&gt;", ">").trim();

@@ -13,6 +13,7 @@ import {
 import { actionText } from "../../base/text/actions.js";
 import type { Wording } from "../../base/text/language.js";
 import { operationText } from "../../base/text/names.js";
+import { pressesOf } from "../../base/text/presses.js";
 import { joined, say } from "../../base/text/say.js";
 import { enterCore } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -54,16 +55,21 @@ const NO_VERDICT = {
   outcome: undefined,
 };
 
+interface Move extends TimedAction {
+  /** All actions of the move's press, which may have directed a request to a replica. */
+  readonly press?: readonly Action[] | undefined;
+}
+
 /** All that is needed to take up an attempt again. */
 export interface Standing {
   readonly state: GuideState;
-  readonly moves: readonly TimedAction[];
+  readonly moves: readonly Move[];
   readonly nowUs: number;
 }
 
 export class Attempt {
   /** The learner's moves in the task, with their times. */
-  moves: readonly TimedAction[] = [];
+  moves: readonly Move[] = [];
   readonly #controller: Controller;
   readonly #playback: Playback;
   readonly #homework: Homework;
@@ -156,7 +162,8 @@ export class Attempt {
     const counts = "acted" in did && !isCalled(did.acted.action, "request");
     const used = state.used + (counts ? 1 : 0);
     const at_us = this.#playback.run?.now.at_us ?? 0;
-    this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action }))];
+    const press = state.exercise && this.#lastPress();
+    this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action, press }))];
     this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: () => didText(did) });
@@ -177,6 +184,15 @@ export class Attempt {
     }
   }
 
+  #lastPress(): Action[] | undefined {
+    const done = this.#playback.run?.look((world) =>
+      world.recording().interventions?.filter(({ after_events }) => after_events < world.events),
+    );
+    return pressesOf(done ?? [])
+      .at(-1)
+      ?.map(({ action }) => action);
+  }
+
   /** Reads a key for the learner. A second read would still be waiting when the first earns the verdict. */
   #read(key: string): void {
     if (!this.#playback.run?.look((world) => world.view().clients[PERSON - 1]?.current)) {
@@ -185,7 +201,7 @@ export class Attempt {
   }
 
   /** Repeats some moves from the beginning of the task, and pauses where the last one was made. */
-  repeatAllButLast(moves: readonly TimedAction[]): void {
+  repeatAllButLast(moves: readonly Move[]): void {
     const task = this.#step?.task;
     const last = moves.at(-1);
     if (!task || !last || moves.length === 1) {
@@ -229,11 +245,11 @@ export class Attempt {
     }
   }
 
-  #repeat(task: Task, moves: readonly TimedAction[], untilUs: number): void {
+  #repeat(task: Task, moves: readonly Move[], untilUs: number): void {
     this.moves = moves;
-    for (const { at_us, do: action } of moves) {
+    for (const { at_us, do: action, press = [action] } of moves) {
       this.#runTo(at_us);
-      this.#controller.attemptQuietly(action);
+      this.#controller.attemptQuietly(...press);
       if (task.reads !== undefined) {
         this.#read(task.reads);
       }
@@ -496,6 +512,9 @@ export class Attempt {
       );
     } else if (rest) {
       this.#pause(task, rest);
+    } else if (state.phase === "trying" && this.#controller.halted) {
+      // A harm that is not the goal, such as a stale read, has paused the run. The learner must be able to go on.
+      this.#pause(task, { us: nowUs, miss: -1 });
     }
   }
 
@@ -560,7 +579,7 @@ function actionsIn(did: Did): Action[] {
  * requests.
  */
 function allows({ may, task }: Step, did: Did): boolean {
-  if ("acted" in did) {
+  if ("acted" in did && !("request" in did.acted.action)) {
     return may.some((name) => isCalled(did.acted.action, name));
   }
   return task !== undefined || may.includes("request");

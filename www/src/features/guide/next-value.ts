@@ -1,5 +1,7 @@
-/** Chooses the value that a lesson's form offers after a put was saved. */
+/** Chooses the key and the value that a task's form offers. */
+import type { Goal } from "../../../pkg/raftarium.js";
 import type { Task } from "./guide-state.js";
+import { offeredRequests } from "./offered.js";
 
 /**
  * Returns the next number, if the task is to leave any put unanswered: the stores must not already
@@ -14,8 +16,21 @@ export function nextValue(task: Task | undefined, saved: string): string | undef
     : undefined;
 }
 
+/** Returns the put with which an exercise's form begins: the first that its goal names, or else one of the key that it reads. */
+export function firstPut({ goal, offers }: Task): { key: string; value?: string } | undefined {
+  const write = partsOf(goal)
+    .map((part) => part.write ?? part.has ?? part.lacks)
+    .find(Boolean);
+  if (write) {
+    const [key = "", ...value] = write.split("=");
+    return { key, value: value.join("=") };
+  }
+  const operations = offeredRequests(offers).map(({ action }) => action.request.operation);
+  return operations.find((operation) => "get" in operation)?.get;
+}
+
 /** Returns a condition and everything within it. */
-function partsOf(condition: unknown): { not?: { event?: unknown } }[] {
+export function partsOf(condition: unknown): Goal[] {
   return condition && typeof condition === "object"
     ? [condition, ...Object.values(condition).flatMap(partsOf)]
     : [];

@@ -1,8 +1,9 @@
 /** Chooses the lines of a menu that a step offers. The laboratory has them all. */
 import { isCalled } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
+import { PERSON } from "../../base/wasm/person.js";
 import type { MenuItem } from "../../cluster/stage/menu-items.js";
-import type { Step } from "./guide-state.js";
+import type { Step, Task } from "./guide-state.js";
 
 /** The actions of a step without a task. A task lists its own. */
 const OFFERED = ["crash", "restart", "isolate", "rejoin", "cut", "heal", "drop"];
@@ -19,4 +20,11 @@ export function offeredIn(step: Step | undefined, items: readonly MenuItem[]) {
   return step?.task
     ? offered.filter(({ refused }) => refused === undefined)
     : offered.slice(0, OFFERED_MAX);
+}
+
+/** Returns the offers that send a request of the learner. In an exercise, each can also go to a chosen replica. */
+export function offeredRequests(offers: Task["offers"]) {
+  return offers.flatMap(({ say, do: action }) =>
+    "request" in action && (action.request.client ?? PERSON) === PERSON ? [{ say, action }] : [],
+  );
 }

@@ -1,11 +1,19 @@
 /** The form for requests under the stage, and the actions that appear beside the selected object. */
 
 import { css, html, nothing } from "lit";
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
+import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import type { Action, Notice, Operation } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
-import { answerText, assignmentText, replicaName, sentence } from "../../base/text/names.js";
+import {
+  answerText,
+  assignmentText,
+  operationText,
+  replicaName,
+  sentence,
+} from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -14,14 +22,15 @@ import { type MenuItem, menuFor } from "../../cluster/stage/menu-items.js";
 import { closeIcon } from "../../cluster/ui/icons.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
+import type { RequestAction } from "../../model/core/request-presses.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import { isBroken } from "../../model/describe/find-harm.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { isSameMove } from "./fairness.js";
 import type { GuideState, Step, Task } from "./guide-state.js";
-import { nextValue } from "./next-value.js";
-import { offeredIn } from "./offered.js";
+import { firstPut, nextValue } from "./next-value.js";
+import { offeredIn, offeredRequests } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm, lessonText } from "./state.js";
 import { keepUnits } from "./step-text.js";
@@ -38,9 +47,11 @@ export class RaftGuideBar extends Part {
   /** The text in the value field. It is filled in automatically until the user types their own. */
   #value = "";
   #typed = false;
+  /** The key that the student has typed. Only an exercise has a field for it. */
+  #typedKey: string | undefined;
   /** The parent of this bar and the stage. The focus may be in either while the actions are open. */
   #cluster: HTMLElement | null = null;
-  readonly #resized = new ResizeObserver(() => this.#place());
+  #resized: ResizeObserver | undefined;
 
   static override styles = [
     shared,
@@ -146,6 +157,7 @@ export class RaftGuideBar extends Part {
   override stateChanged(before: State, after: State): void {
     if (before.run !== after.run || before.guide?.at !== after.guide?.at) {
       this.#typed = false;
+      this.#typedKey = undefined;
     }
     super.stateChanged(before, after);
   }
@@ -164,16 +176,36 @@ export class RaftGuideBar extends Part {
       return this.#about(say(words.entry_of, entry), []);
     }
     const menu = menuFor(inspected, frame, this.controller.state);
-    return menu ? this.#about(menu.title, menu.items) : nothing;
+    const takesRequests = inspected.kind === "replica" && guide.exercise && hasForm(guide);
+    const requests = takesRequests && !guide.ended ? this.#requestsAt(inspected.id, guide) : [];
+    return menu ? this.#about(menu.title, menu.items, requests) : nothing;
+  }
+
+  /** Renders the buttons that send the form's put, or an offered request, to a replica. */
+  #requestsAt(replica: number, guide: GuideState) {
+    const button = (label: string, action: () => RequestAction) =>
+      html`<button @click=${(event: MouseEvent) => {
+        this.controller.requests.sendAt(replica, action());
+        this.#close(event);
+      }}>${label}</button>`;
+    return [
+      button(menuWords.request, () => ({ request: { operation: this.#put } })),
+      ...offeredRequests(this.#step?.task?.offers ?? []).map((offer) =>
+        button(
+          say(words.request_here, { request: lessonText(guide, offer.say) }),
+          () => offer.action,
+        ),
+      ),
+    ];
   }
 
   /** Sets `empty`, with which the cluster's style sheet gives the bar no room, and places the actions. */
   override updated(): void {
     this.toggleAttribute("empty", this.renderRoot.querySelector("form, .offers") === null);
-    this.#resized.disconnect();
+    this.#resized?.disconnect();
     for (const element of [this.renderRoot.querySelector(".about"), this.#stage]) {
       if (element && this.controller.state.inspected) {
-        this.#resized.observe(element);
+        this.#resized?.observe(element);
       }
     }
     this.#place();
@@ -182,6 +214,7 @@ export class RaftGuideBar extends Part {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#cluster = this.parentElement;
+    this.#resized ??= new ResizeObserver(() => this.#place());
     this.#cluster?.addEventListener("keydown", this.#escape);
     // A click on the picture opens the actions, and leaves the focus outside the cluster.
     document.addEventListener("keydown", this.#escape);
@@ -193,7 +226,7 @@ export class RaftGuideBar extends Part {
     this.#cluster?.removeEventListener("keydown", this.#escape);
     document.removeEventListener("keydown", this.#escape);
     this.#cluster?.removeEventListener("click", this.#enter);
-    this.#resized.disconnect();
+    this.#resized?.disconnect();
   }
 
   get #stage() {
@@ -213,12 +246,12 @@ export class RaftGuideBar extends Part {
     }
   }
 
-  #about(title: string, items: readonly MenuItem[]) {
+  #about(title: string, items: readonly MenuItem[], requests: readonly unknown[] = []) {
     const step = this.#step;
     const isOver = this.controller.state.guide?.ended;
     const shown = isOver ? [] : offeredIn(step, items);
     const excuse = isOver ? words.try_is_over : say(words.nothing_to_do, { subject: title });
-    const isStuck = step?.task && !step.task.guess && shown.length === 0;
+    const isStuck = step?.task && !step.task.guess && shown.length + requests.length === 0;
     return html`<div class="about" role="group" aria-label=${title}>
       <span>${isStuck ? excuse : title}</span>
       ${shown.map(
@@ -234,6 +267,7 @@ export class RaftGuideBar extends Part {
           ${"short" in item && step?.task ? item.short : item.label}
         </button>`,
       )}
+      ${requests}
       ${offersWhy(this.controller.state.guide) ? html`<raft-lesson-why .controller=${this.controller}></raft-lesson-why>` : nothing}
       <button class="plain" aria-label=${words.close} @click=${this.#close}>
         ${closeIcon}
@@ -276,6 +310,20 @@ export class RaftGuideBar extends Part {
     return guide?.lesson.steps[guide.at];
   }
 
+  /** The put that an exercise's task is about. A lesson's form always writes `KEY`. */
+  get #firstPut() {
+    const task = this.#step?.task;
+    return task && this.controller.state.guide?.exercise ? firstPut(task) : undefined;
+  }
+
+  get #key(): string {
+    return this.#typedKey ?? this.#firstPut?.key ?? KEY;
+  }
+
+  get #put(): Operation {
+    return { put: { key: this.#key, value: this.#value } };
+  }
+
   #offers(guide: GuideState) {
     const offers =
       asksQuestion(guide) || guide.phase === "over" ? [] : (this.#step?.task?.offers ?? []);
@@ -301,22 +349,30 @@ export class RaftGuideBar extends Part {
       : undefined;
   }
 
-  #form({ made, shown, ended }: GuideState) {
-    const { asked, said, done } = this.#latest();
+  #form({ made, shown, ended, exercise }: GuideState) {
+    const { operation, said, done } = this.#latest();
+    const key = this.#key;
+    const asked = operation && putIn(operation, key);
     // Ignore requests from earlier steps. Show a request's value and result only if the learner has
     // made a request in this step, or the solution was shown.
     const hasAsked = shown || made.some((move) => "request" in move);
     const next = hasAsked && done && asked ? nextValue(this.#step?.task, asked) : undefined;
     if (!this.#typed) {
-      this.#value = next ?? (hasAsked ? asked : undefined) ?? firstValueIn(this.#step?.task) ?? "1";
+      const first = firstValueIn(this.#step?.task, key) ?? this.#firstPut?.value ?? "1";
+      this.#value = next ?? (hasAsked ? asked : undefined) ?? first;
     }
     const ofEarlier =
-      next && say(words.value_saved, { value: assignmentText({ key: KEY, value: asked ?? "" }) });
+      next && say(words.value_saved, { value: assignmentText({ key, value: asked ?? "" }) });
+    // The fields don't describe a get, so its state names it.
+    const isOffered = exercise && hasAsked && operation && !("put" in operation);
+    const ofOther = isOffered ? `${operationText(operation)} → ${said}` : ofEarlier;
     return html`<form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
       <b>${words.you}</b>
-      <label><b>${KEY} =</b>
+      ${exercise ? this.#keyField() : nothing}
+      <label>${exercise ? nothing : html`<b>${KEY} =</b>`}
         <input
           name="value"
+          aria-label=${exercise ? controls.value : nothing}
           autocomplete="off"
           spellcheck="false"
           required
@@ -331,20 +387,31 @@ export class RaftGuideBar extends Part {
         />
       </label>
       <button ?disabled=${ended}>${words.save}</button>
-      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ofEarlier}</output>
+      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ofOther}</output>
     </form>`;
   }
 
-  /**
-   * Returns the status or answer of the learner's latest request (`said`), and the value if that
-   * request writes the form's key (`asked`).
-   */
-  #latest(): { asked?: string | undefined; said: string; done?: boolean } {
+  #keyField() {
+    const typed = (event: Event) => {
+      const { value, form } = event.target as HTMLInputElement;
+      this.#typedKey = value;
+      // The value's field also reports a refused key.
+      form?.querySelector<HTMLInputElement>("[name=value]")?.setCustomValidity("");
+      // The value must not change while the student types the key.
+      this.#typed = true;
+      this.requestUpdate();
+    };
+    return html`<input name="key" aria-label=${controls.key} autocomplete="off" autocapitalize="off"
+      spellcheck="false" required .value=${this.#key} @input=${typed} /><b aria-hidden="true">=</b>`;
+  }
+
+  /** Returns the learner's latest request, and its status or answer (`said`). */
+  #latest(): { operation?: Operation; said: string; done?: boolean } {
     const { run, frame } = this.controller.state;
     const you = frame?.view.clients.find(({ id }) => id === PERSON);
     if (you?.current) {
       const said = frame?.view.leader === undefined ? words.no_leader_yet : words.saving;
-      return { asked: putIn(you.current.operation), said };
+      return { operation: you.current.operation, said };
     }
     const notices = run?.look((world) => world.journal(NOTICES)) ?? [];
     const answered = notices.findLast(isMine);
@@ -354,7 +421,7 @@ export class RaftGuideBar extends Part {
     const { operation, answer } = answered.what.answered;
     const written = answer === "written" || "written" in Object(answer);
     return {
-      asked: putIn(operation),
+      operation,
       said: written ? words.saved : answerText(answer),
       done: written && !(frame && isBroken(frame.view)),
     };
@@ -364,7 +431,7 @@ export class RaftGuideBar extends Part {
     event.preventDefault();
     const field = (event.target as HTMLFormElement).elements.namedItem("value") as HTMLInputElement;
     const value = this.#value;
-    this.controller.ask({ put: { key: KEY, value } }).catch((error) => {
+    this.controller.ask(this.#put).catch((error) => {
       // The picture shows why a valid request got no answer.
       if (isSimulationError(error) && error.code === "action") {
         this.#typed = true;
@@ -383,13 +450,13 @@ function isMine({ what }: Notice): boolean {
 }
 
 /** Returns the first value that the solution of a task saves. */
-function firstValueIn(task: Task | undefined): string | undefined {
+function firstValueIn(task: Task | undefined, key: string): string | undefined {
   const values = task?.solution.map(({ do: action }) =>
-    "request" in action ? putIn(action.request.operation) : undefined,
+    "request" in action ? putIn(action.request.operation, key) : undefined,
   );
   return values?.find((value) => value !== undefined);
 }
 
-function putIn(operation: Operation): string | undefined {
-  return "put" in operation && operation.put.key === KEY ? operation.put.value : undefined;
+function putIn(operation: Operation, key: string): string | undefined {
+  return "put" in operation && operation.put.key === key ? operation.put.value : undefined;
 }

@@ -17,6 +17,7 @@ import {
   type KnownGoal,
   nameOf,
 } from "./goals.js";
+import { withRequests } from "./offers.js";
 import { type Opening, openingOf, withActionsAfter } from "./opening.js";
 
 export const WRITE = "x=1";
@@ -89,12 +90,20 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
   const steps = lesson?.steps ?? [{ show: ["logs", "terms", "timers"] }];
   const beginning = { at_us: fromUs, from_us: fromUs, on: undefined, replica: undefined };
   const until_us = fromUs + Math.round(seconds * 1e6);
+  const offers = withRequests(steps[index]?.task?.offers ?? [], recording, draft);
   const edited = {
     ...steps[index],
     say,
     ...(isUnmoved ? {} : beginning),
     may,
-    task: { ...steps[index]?.task, goal, until_us, actions, hints },
+    task: {
+      ...steps[index]?.task,
+      goal,
+      until_us,
+      actions,
+      hints,
+      ...(offers.length > 0 && { offers }),
+    },
   };
   const file = {
     ...lesson,

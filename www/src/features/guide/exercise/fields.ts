@@ -2,8 +2,8 @@
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import { actionText } from "../../../base/text/actions.js";
 import { seconds } from "../../../base/text/names.js";
+import { pressesOf, pressText } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
 import { type Basis, type Draft, goalText } from "./draft.js";
 import { GOAL_NAMES, type GoalName, type Group, isAboutWrite, withoutGroups } from "./goals.js";
@@ -147,18 +147,19 @@ export interface Beginning {
  * `chosen` is an earlier choice, which is offered again.
  */
 export function beginningsOf(
-  { done, opening, nowUs }: Basis,
+  { recording, done, opening, nowUs }: Basis,
   first: Draft,
   chosen: Values["beginning"] | undefined,
 ): Beginning[] {
-  const own = [...done.entries()].slice(opening?.actions);
+  const own = pressesOf(done.slice(opening?.actions));
   const actions = own
     .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
-    .map(([before, { at_us, action }]) => ({
-      before,
-      fromUs: at_us,
-      text: say(words.before, { time: seconds(at_us), action: actionText(action) }),
-    }));
+    .map((press) => {
+      const { at_us } = press[0];
+      const action = pressText(press, recording.scenario.timing?.tick_us);
+      const text = say(words.before, { time: seconds(at_us), action });
+      return { before: done.indexOf(press[0]), fromUs: at_us, text };
+    });
   const { original, before, fromUs } = first;
   const all = [
     original && { before, fromUs, text: say(words.as_it_was, { time: seconds(fromUs) }) },

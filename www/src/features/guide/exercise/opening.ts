@@ -44,10 +44,13 @@ export function withActionsAfter({ actions, endUs }: Opening, run: Recording): R
   }
   // An action is recorded with the number of events before it, so changing only its time could break the replay.
   return inCopy({ ...run, interventions: interventions.slice(0, actions) }, run.seed, (world) => {
-    for (const { at_us, action } of own) {
+    for (const { at_us, action, same_press } of own) {
       goOn(world, Math.max(at_us, endUs));
       if (world.refusal(action) === undefined) {
         world.apply(action);
+        if (same_press) {
+          world.joinPress();
+        }
       }
     }
     return world.recording();

@@ -3,10 +3,12 @@
  * a solution is proof.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import { type Goal, type GoalView, isCalled, linkOf } from "../../../../pkg/raftarium.js";
+import { type Goal, type GoalView, linkOf } from "../../../../pkg/raftarium.js";
 import { say } from "../../../base/text/say.js";
+import { isSimulationError } from "../../../base/wasm/errors.js";
 import { goOn, inCopy } from "../../../model/core/world/copies.js";
 import type { Basis, Draft } from "./draft.js";
+import { repeatAsStudent } from "./repetition.js";
 import { NUMBERS, type Trial } from "./trial.js";
 
 /** The maximum length of a code: `link::WHOLE_MAX`. */
@@ -61,26 +63,55 @@ export function badBeginning({ recording, done }: Basis, draft: Draft): string |
   });
 }
 
+type Doubt = "not_within" | "not_repeated";
+
+/** The latest doubt about each run, with the fields on which it depends. Finding one takes several replays. */
+const doubts = new WeakMap<Basis, { fields: string; doubt: Doubt | undefined }>();
+
 /**
- * Returns the reason why the teacher's own run does not solve the exercise, or `undefined` if it
- * does.
+ * Returns the reason why a student who repeats the teacher's presses gets no points, or `undefined` if they do.
+ * `goal` is the goal's status in the teacher's own run.
  */
 export function doubtOf(
-  { done }: Basis,
+  basis: Basis,
   draft: Draft,
   goal: GoalView | undefined,
 ): string | undefined {
-  const since = goal?.since;
-  if (!since) {
+  if (!goal?.since) {
     return words.not_shown;
   }
-  const needed = done
-    .slice(draft.before)
-    .filter(({ at_us, action }) => at_us <= since.at_us && !isCalled(action, "request"));
-  const allowed = needed.every(({ action }) => draft.may.some((name) => isCalled(action, name)));
-  return allowed && needed.length <= (draft.actions ?? needed.length)
-    ? undefined
-    : words.not_within;
+  const { before, fromUs, seconds, may, actions, original } = draft;
+  const fields = JSON.stringify([
+    before,
+    fromUs,
+    seconds,
+    draft.goal,
+    may,
+    actions,
+    original?.step,
+  ]);
+  if (doubts.get(basis)?.fields !== fields) {
+    doubts.set(basis, { fields, doubt: doubtAsStudent(basis, draft) });
+  }
+  const doubt = doubts.get(basis)?.doubt;
+  return doubt && words[doubt];
+}
+
+function doubtAsStudent(basis: Basis, draft: Draft): Doubt | undefined {
+  try {
+    const { moves, solves, lacksControl } = repeatAsStudent(basis, draft);
+    if (solves) {
+      return undefined;
+    }
+    const used = moves.filter(({ action }) => !("request" in action)).length;
+    return lacksControl || used > (draft.actions ?? used) ? "not_within" : "not_repeated";
+  } catch (error) {
+    // For example, the moves do not fit into a code.
+    if (isSimulationError(error)) {
+      return "not_repeated";
+    }
+    throw error;
+  }
 }
 
 /**
