@@ -124,3 +124,24 @@ export async function findsLateSteps(browser, address) {
   }
   await page.close();
 }
+
+/** A story that is itself a fragment appears at its first step, and a footnote lies below its slide's figure. */
+export async function respectsFragmentsAndFootnotes(browser, address) {
+  const page = await browser.newPage({ reducedMotion: "reduce", viewport: { width: 640, height: 480 } });
+  await page.goto(`${address}extras.html`);
+  await page.locator(".raft-steps .fragment").waitFor({ state: "attached" });
+  const seen = [];
+  for (let press = 0; press < 2; press += 1) {
+    await page.keyboard.press("PageDown");
+    seen.push(await page.locator("raft-story").evaluate((story) => story.matches(".visible") && story.step));
+  }
+  assert.deepEqual(seen, [1, 2]);
+
+  await page.keyboard.press("PageDown");
+  await page.locator("raft-cluster[data-fitted] raft-now .narration").waitFor();
+  await page.waitForFunction(() => {
+    const [figure, note, room] = ["raft-cluster", "aside", ".slides"].map((it) => document.querySelector(`.reveal ${it}`).getBoundingClientRect());
+    return figure.bottom <= note.top + 1 && note.bottom <= room.bottom + 1;
+  });
+  await page.close();
+}

@@ -22,6 +22,8 @@ export const fitStyle = `
     --_all-captions: grid;
     font-size: 20px;
   }
+  /* Quarto pins footnotes to a slide's bottom, where they would count as free room. */
+  .reveal section:has(raft-story, raft-logs, raft-cluster, .raft-figure) > aside:not(.notes) { position: static; }
   .pdf-page:has([data-fitted]) { contain: strict; }
   /* Without ?print-pdf, reveal.js prints its slides as running text, and a story's steps follow one another. */
   @media print {

@@ -130,7 +130,7 @@ export function linkToFragments(figure: HTMLElement, stepper: Stepper): () => vo
   return followFigure;
 }
 
-/** Numbers the new fragments so that they follow the author's fragments above the figure, and precede the later ones. */
+/** Numbers the new fragments so that they follow the author's fragments up to the figure itself, and precede the later ones. */
 function addFragments(figure: HTMLElement, holder: HTMLElement, count: number): void {
   // A slide that the deck has copied still has the fragments of its original.
   if (figure.nextElementSibling?.matches(".raft-steps")) {
@@ -138,7 +138,8 @@ function addFragments(figure: HTMLElement, holder: HTMLElement, count: number): 
   }
   const others = fragmentsBeside(figure);
   const above = others.filter(
-    (other) => figure.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_PRECEDING,
+    (other) =>
+      other === figure || figure.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_PRECEDING,
   );
   const first = Math.max(-1, ...above.map(indexOf)) + 1;
   const added = Array.from({ length: count }, () =>
