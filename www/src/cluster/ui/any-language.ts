@@ -57,6 +57,7 @@ export function anyLanguage<Base extends LitClass>(Part: Base): Base {
 
     protected override performUpdate(): void {
       inLanguageOf(this, () => super.performUpdate());
+      restoreChangedTexts(this.renderRoot);
     }
 
     #follow(element: Translated): void {
@@ -76,4 +77,16 @@ export function anyLanguage<Base extends LitClass>(Part: Base): Base {
       }
     }
   };
+}
+
+/**
+ * Chrome's “Translate” replaces each text node by a `font` element, on which Lit then sets `data` in vain. This puts
+ * the new text in that element's place, and the browser translates it afresh.
+ */
+function restoreChangedTexts(root: ParentNode | undefined): void {
+  for (const font of root?.querySelectorAll("font") ?? []) {
+    if ("data" in font) {
+      font.replaceWith(String(font.data ?? ""));
+    }
+  }
 }
