@@ -46,6 +46,23 @@ test("a figure that only comes into view is silent", async ({ sharedPage: page }
   }
 });
 
+test("the status after “press Play” comes in a region that was already live", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await host(
+    page,
+    `<raft-cluster scenario='${SCENARIO}' level="play" paused></raft-cluster>`,
+  );
+  await expect(cluster.getByText("press Play")).toBeVisible();
+  // Chromium drops the first change of a region that has only now become live.
+  const region = cluster.locator(".line [role=status]:not([aria-live=off])");
+  await expect(region).toHaveText("");
+  const before = await region.elementHandle();
+  await call(cluster, (it) => it.say("Mine."));
+  await expect.poll(() => before?.textContent()).toBe("Mine.");
+  await expect(cluster.getByText("press Play")).toHaveCount(0);
+});
+
 test("a poster's caption is in the stage's name, and the drawn votes are in the replicas' names", async ({
   sharedPage: page,
 }) => {

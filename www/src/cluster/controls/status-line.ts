@@ -8,7 +8,7 @@ import { scrollable } from "../ui/scrollable.js";
 /**
  * Renders the line. A figure without controls mentions neither its moment nor the button “Play”. With `namesSubject`,
  * the hint at “Play” is left out, because it would cover the sentence that says what the run is about. That hint is
- * never announced, because a figure shows it as soon as it comes into view, and would interrupt the page's text.
+ * outside the live region, because a figure shows it as soon as it comes into view, and would interrupt the page's text.
  */
 export function statusLine(state: State, hasControls: boolean, namesSubject: boolean) {
   const kind = state.statusLine?.kind;
@@ -16,11 +16,11 @@ export function statusLine(state: State, hasControls: boolean, namesSubject: boo
   const isOmitted = (isAboutPlayback && !hasControls) || (kind === "start" && namesSubject);
   const text = isOmitted ? undefined : state.statusLine?.text;
   const isQuiet = !text || kind === "moment";
-  const live = text && kind === "start" ? "off" : nothing;
+  const isHint = kind === "start";
   const label =
     kind === "step_forwards" || kind === "step_back"
       ? html`<b>${kind === "step_back" ? words.comes_next : words.just_now}</b>${space()}`
       : nothing;
-  // An empty line stays in the page, because screen readers ignore a live region that is new.
-  return html`<p class="status" role="status" aria-live=${live} tabindex="-1" ?data-step=${kind === "step_forwards"} ?data-quiet=${isQuiet} ${scrollable()}>${label}${text}</p>`;
+  // An empty region stays in the page, because screen readers ignore a live region that is new.
+  return html`<p class="status" tabindex="-1" ?data-step=${kind === "step_forwards"} ?data-quiet=${isQuiet} ${scrollable()}>${isHint ? text : nothing}<span role="status">${label}${isHint ? nothing : text}</span></p>`;
 }
