@@ -16,3 +16,4 @@ markdown_extensions:
 nav:
   - Elections: index.md
   - Logs: logs.md
+  - From a file: file.md

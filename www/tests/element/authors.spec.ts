@@ -221,7 +221,7 @@ test("a mistake in a tag is named once", async ({ page }) => {
     );
 
   for (const [attributes, advice] of [
-    ['scenario="my-run.json"', "file's text"],
+    ['scenario="my-run.json"', 'src="my-run.json"'],
     [`scenario='{"story": "R1's log is hidden from us."}'`, "&#39;"],
     [`parts="guide" scenario='{"steps": [{"say": "R1's log is long."}]}'`, "&#39;"],
   ] as const) {

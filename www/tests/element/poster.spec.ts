@@ -184,7 +184,7 @@ test("a frame passes on each attribute of its query, and each property in a mess
   };
   const origin = new URL(baseURL ?? "").origin;
   const body = `<link rel="icon" href="data:,"><iframe width="800" height="600"
-    src="player.html?${new URLSearchParams({ ...query, origin })}"></iframe>`;
+    src="player.html?${new URLSearchParams({ ...query, origin, src: "a.json" })}"></iframe>`;
   await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("host.html");
   const cluster = page.frameLocator("iframe").locator("raft-cluster");
@@ -193,9 +193,10 @@ test("a frame passes on each attribute of its query, and each property in a mess
     observed: (it.constructor as typeof RaftCluster).observedAttributes,
     given: Object.fromEntries([...it.attributes].map(({ name, value }) => [name, value])),
   }));
-  // The link is the frame's fragment, and only a tag needs the poster's second spelling.
-  expect(observed.toSorted()).toEqual([...Object.keys(query), "link", "data-poster"].sort());
+  // The link is the frame's fragment, and only a tag takes a file and needs the poster's second spelling.
+  expect(observed.toSorted()).toEqual([...Object.keys(query), "link", "src", "data-poster"].sort());
   expect(given).toMatchObject(query);
+  expect(given).not.toHaveProperty("src");
 
   const set = {
     scenario: "quorum",

@@ -291,6 +291,35 @@ test("older code and plain tags open, and a text that can't be read changes noth
   );
 });
 
+test("a tag with src asks for its file, and the code has only the source that wins", async ({
+  page,
+}) => {
+  const { dialog, code, paste } = await openDialog(page);
+  const tag = (source: string) =>
+    `<div>\n<raft-cluster ${source} level="steps" data-poster="0.2" paused>\n<p>Mine.</p>\n</raft-cluster>\n</div>\n`;
+  const file = '// By hand\n{ "title": "From a file", "replicas": 3, }';
+  for (const text of [
+    tag('src="a.json"'),
+    tag('scenario="failover" src="a.json"'),
+    'const it = document.createElement("raft-cluster");\nit.src = "a.json";',
+  ]) {
+    await paste("");
+    await paste(text);
+    await expect(dialog.getByRole("alert")).toContainText("“a.json”");
+  }
+  for (const [text, expected] of [
+    [tag('src="a.json" scenario="failover"'), /scenario="failover" level/],
+    [tag('src="a.json"') + file, /From a file.*data-poster="0.2".*<p>Mine\.</s],
+    [file, /link="#run|From a file/],
+    ['<iframe src="player.html?scenario=bridge&src=a.json"></iframe>', /scenario=bridge/],
+  ] as const) {
+    await paste(text);
+    await expect(dialog.getByRole("alert")).toHaveCount(0);
+    await expect(code).toHaveValue(expected);
+    await expect(code).not.toHaveValue(/a\.json/);
+  }
+});
+
 test("a figure is found in what its author copies from a page's source", async ({ page }) => {
   const { code, paste } = await openDialog(page);
   const video = '<iframe src="https://example.org/video?id=1"></iframe>';

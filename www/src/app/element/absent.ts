@@ -8,10 +8,10 @@ export function loading(banner: unknown = nothing) {
 }
 
 /** Renders the reason, and the author's fallback. */
-export function absent(reason: string) {
+export function absent(reason: string, { offersRetry = typeof WebAssembly === "object" } = {}) {
   return html`<div class="absent" part="absent">
     <p role="alert">${reason}</p>
-    ${typeof WebAssembly === "object" ? retryButton() : nothing}
+    ${offersRetry ? retryButton() : nothing}
     <slot></slot>
   </div>`;
 }

@@ -88,7 +88,7 @@ export class ClusterView implements ReactiveController {
     this.controller = controller;
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
-    this.given = new GivenSource(controller, this.#downloads);
+    this.given = new GivenSource(host, controller, this.#downloads);
     this.mistakes = new Mistakes(host);
     controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
     this.#fallback = new Fallback(host);
@@ -123,6 +123,10 @@ export class ClusterView implements ReactiveController {
     this.given.note({ layout: layoutIn(this.#host.layout) !== undefined });
     this.given.endTag();
     this.mistakes.reveal();
+    // pandoc takes any tag whose `src` it embeds for an image, which would hide the controls from a screen reader.
+    if (this.#host.src.startsWith("data:") && this.#host.role === "img") {
+      this.#host.role = null;
+    }
     const language = loadLanguage(this.#host, "all");
     if (language) {
       this.controller.session.waitFor(language);
@@ -171,10 +175,15 @@ export class ClusterView implements ReactiveController {
   }
 
   render() {
-    const { unavailable } = this.controller.state;
-    return unavailable === undefined
-      ? html`${this.figure.render()}${this.#cluster()}`
-      : absent(unavailable);
+    const { unavailable, failure, run } = this.controller.state;
+    const { file } = this.given;
+    if (unavailable !== undefined) {
+      return absent(unavailable);
+    }
+    if (file && failure !== undefined && this.#fallback.isUnwanted) {
+      return absent(failure, { offersRetry: false });
+    }
+    return html`${this.figure.render()}${file?.isAwaited && !run ? loading() : this.#cluster()}`;
   }
 
   #cluster() {

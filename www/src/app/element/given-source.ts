@@ -1,8 +1,11 @@
 /**
- * Interprets the value that the host page sets as `scenario` or `link`. The value can be a run, a
+ * Interprets the value that the host page sets as `scenario`, `link` or `src`. The value can be a run, a
  * shipped lesson, or a lesson that the host has written.
  */
+import type { LitElement } from "lit";
+import failures from "../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { shortAddress } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
 import { plain } from "../../base/wasm/load.js";
 import { type Destination, destinationIn, pageIn } from "../../features/guide/course/course.js";
@@ -14,12 +17,15 @@ import type { Controller } from "../../model/core/controller.js";
 import type { Written } from "../../model/core/time/sharing.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import { withoutPunctuation } from "../route.js";
+import { readAddress } from "./given-file.js";
 import type { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
 
 interface Source {
   given: WorldSource | null | undefined;
   used?: WorldSource;
+  /** The file that `src` names. Its text is the source, once it has arrived. */
+  readonly file?: { readonly name: string; isAwaited: boolean };
 }
 
 export class GivenSource {
@@ -28,6 +34,7 @@ export class GivenSource {
    * guide should show.
    */
   isGuided = false;
+  readonly #host: LitElement;
   readonly #controller: Controller;
   readonly #downloads: Downloads;
   /** The last source that the host gave, and the source that the controller got for it. */
@@ -40,9 +47,15 @@ export class GivenSource {
    */
   #isInTag = true;
 
-  constructor(controller: Controller, downloads: Downloads) {
+  constructor(host: LitElement, controller: Controller, downloads: Downloads) {
+    this.#host = host;
     this.#downloads = downloads;
     this.#controller = controller;
+  }
+
+  /** The file that the host has named, unless it has set another source since. */
+  get file(): Readonly<Source["file"]> {
+    return this.#last.file;
   }
 
   /** Returns the running source in the form in which the host gave it. */
@@ -83,6 +96,38 @@ export class GivenSource {
     }
   }
 
+  /** Loads the file at an address. A run that has begun goes on until the file has arrived. */
+  setFile(written: string): void {
+    const [host, controller] = [this.#host, this.#controller];
+    const address = URL.canParse(written, host.baseURI)
+      ? new URL(written, host.baseURI).href
+      : written;
+    const file = { name: shortAddress(address), isAwaited: true };
+    const source: Source = { given: undefined, file };
+    this.#replace(source);
+    const download = new AbortController();
+    this.#waits.push(() => download.abort());
+    host.requestUpdate();
+    this.#after(readAddress(address, download.signal), (reading) => {
+      file.isAwaited = false;
+      const text = "text" in reading ? reading.text : undefined;
+      if (text !== undefined || !controller.run) {
+        this.isGuided = false;
+        Object.assign(source, { given: text, used: text });
+        controller.session.file = text === undefined ? undefined : { name: file.name, text };
+        controller.source = text;
+      }
+      if ("reason" in reading) {
+        const message = () =>
+          say(failures.file_not_opened, { file: file.name, reason: reading.reason() });
+        controller.fail({ message, code: "scenario" });
+      }
+      // The first world needs the arrangement that suits its source, such as the guide.
+      host.requestUpdate();
+      return host.updateComplete;
+    });
+  }
+
   /** Records something that the host has set, if it is part of the tag. */
   note(written: Written): void {
     if (this.#isInTag) {
@@ -112,6 +157,11 @@ export class GivenSource {
   }
 
   #replace(source: Source): void {
+    // Only a world that replaces another closes the last failure.
+    if (this.file && !this.#controller.run) {
+      this.#controller.closeFailure();
+      this.#host.requestUpdate();
+    }
     this.#last = source;
     for (const end of this.#waits.splice(0)) {
       end();
@@ -147,7 +197,7 @@ export class GivenSource {
   }
 
   /** Calls `open` after a download, unless the host has set another source meanwhile. */
-  #after<T>(download: Promise<T>, open: (code: T) => void): void {
+  #after<T>(download: Promise<T>, open: (code: T) => unknown): void {
     const wanted = this.#last;
     this.waitFor(download.then((code) => wanted === this.#last && open(code)));
   }

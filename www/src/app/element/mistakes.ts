@@ -48,9 +48,7 @@ export class Mistakes {
       return this.#warn(CUT_OFF);
     }
     if (!/[{[<#\n]|%23/.test(source) && /\/|\.json/i.test(source)) {
-      return this.#warn(
-        `\`scenario\` can't load the file \`${source}\`. Paste the file's text there, or drop the file on the site and use “Embed”.`,
-      );
+      return this.#warn(`\`scenario\` can't load a file. Write src="${source}" instead.`);
     }
     return undefined;
   }

@@ -61,6 +61,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   static override properties = {
     scenario: { noAccessor: true },
     link: { noAccessor: true },
+    src: { noAccessor: true },
     seed: { type: Number, noAccessor: true },
     speed: { type: Number, noAccessor: true },
     paused: { type: Boolean, noAccessor: true },
@@ -100,6 +101,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     playing: !BROWSER.prefersStillness(),
     instruments: false,
   };
+  #src = "";
   /** The reason why the view could not be downloaded. */
   #failure: string | undefined;
   /** The sentence that the host last put into the status line. */
@@ -162,6 +164,19 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   set link(link: string | null | undefined) {
     this.#call(({ given }) => given.setLink(link));
+  }
+
+  /** The address of a file with a scenario, a recording or a lesson. Setting it loads the file. */
+  get src(): string {
+    return this.#src;
+  }
+
+  set src(src: string | null | undefined) {
+    this.#src = String(src ?? "").trim();
+    const address = this.#src;
+    if (address !== "") {
+      this.#call(({ given }) => given.setFile(address));
+    }
   }
 
   /** The seed in use. Setting it restarts the cluster. */

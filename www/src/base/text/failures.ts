@@ -22,6 +22,11 @@ export function sourceError(error: unknown): string {
   return error instanceof Error && "text" in error ? worded(error.text as Text) : errorText(error);
 }
 
+/** Returns an address for a message. A `data:` address holds a whole file, so only its beginning is shown. */
+export function shortAddress(address: string): string {
+  return address.replace(/^(data:[^,]{0,40}).*/s, "$1,…");
+}
+
 /** Explains why the core could not be loaded, and what the page's author can do about it. */
 export function loadingText(error: unknown): string {
   if (typeof WebAssembly !== "object") {

@@ -1,5 +1,7 @@
 /** Finds a figure in a text: a tag, a frame's address, a link or a lesson. Nothing in the text runs or loads. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import { shortAddress } from "../../base/text/failures.js";
+import { say } from "../../base/text/say.js";
 import { type Attributes, type Frame, renamed, type System } from "../../base/text/snippets.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import { readScript } from "./script.js";
@@ -7,7 +9,7 @@ import { readScript } from "./script.js";
 export interface Pasted {
   /** A link, a scenario's name, or JSON. */
   readonly source: string;
-  /** The attributes of the tag, or the frame's query, without `scenario` and `link`. `data-poster` is named `poster`. */
+  /** The attributes of the tag, or the frame's query, without `scenario`, `link` and `src`. `data-poster` is named `poster`. */
   readonly attributes?: Attributes;
   /** The attributes whose values are JSX expressions, as they were written. */
   readonly expressions?: readonly string[];
@@ -29,6 +31,8 @@ const END_TAG = /<\/raft-cluster\s*>/i;
 /** The dialog's picture, in which a formatter may have broken the lines. For MDX, it is in an image's address. */
 const PICTURE =
   /^(?:<svg\s+xmlns=[^>]*\srole="img"\s+aria-label=.*?<\/svg\s*>|<img\s+src=(["'])data:image\/svg\+xml,(%3Csvg.*?)\1[^>]*>)/s;
+/** The beginning of an object in JSON, which may have comments. */
+const OBJECT = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*\{\s*(?:"|\/[/*])/;
 const FENCE = /^ *(?:```|~~~).*$/m;
 const FRAME_PAGE = /(player|frame|embed)\.html$/;
 const ADDRESS = /[?&](scenario|level|controls|parts)=|(player|frame|embed)\.html[?#]/;
@@ -39,7 +43,7 @@ const LINK = /\brun\.\d+\.[\w.-]*\w/;
 /** Throws an error that names the cause if the text holds no figure. */
 export function figureIn(text: string): Pasted {
   // A caption may quote markup, so JSON is recognised first.
-  const found = /^\s*\{\s*"/.test(text)
+  const found = OBJECT.test(text)
     ? { source: outOfAttribute(text.trim()) }
     : (tagIn(text) ??
       scriptIn(text) ??
@@ -89,7 +93,7 @@ function tagIn(text: string): Pasted | undefined {
   const content = inner?.slice(drawn?.length).trim();
   const isMdx = expressions.length > 0 || encoded !== undefined;
   return {
-    ...withSource(attributesOf(element)),
+    ...withSource(attributesOf(element), fileAfter(text)),
     expressions,
     // The dialog leaves out the paragraph below some pictures.
     content: drawn && content === "" ? undefined : content,
@@ -97,6 +101,13 @@ function tagIn(text: string): Pasted | undefined {
     systems: isMdx ? ["mdx"] : systemsAfter(before),
     tagCount: tags.length,
   };
+}
+
+/** Returns the JSON that follows the first tag, and the end of any wrapper around it. */
+function fileAfter(text: string): string | undefined {
+  const end = END_TAG.exec(text);
+  const rest = end ? text.slice(end.index).replace(/^(?:\s|<\/[\w-]+\s*>|```|\+{4})+/, "") : "";
+  return OBJECT.test(rest) ? rest.trim() : undefined;
 }
 
 /** Takes out the line breaks of a formatter. Only those between two words or attributes stand for a space. */
@@ -129,10 +140,10 @@ function scriptIn(written: string): Pasted | undefined {
   const { settings, text } = script;
   const source = "scenario" in settings ? undefined : jsonIn(text);
   // The run may be in a variable or in another file, so the default scenario would be a guess.
-  if (!(source || settings.scenario || settings.link)) {
+  if (!(source || settings.scenario || settings.link || settings.src)) {
     throw new Error(words.no_run_in_script);
   }
-  return { ...withSource(settings), ...(source && { source }), systems: ["npm"] };
+  return { ...withSource(settings, source), ...(source && { source }), systems: ["npm"] };
 }
 
 /** Returns the first frame that shows a cluster. */
@@ -164,7 +175,10 @@ function addressIn(text: string): Pasted | undefined {
 function atAddress(address: string, system: System, attributes?: Attributes): Pasted | undefined {
   const [, page = "", query, fragment = ""] = /^([^?#]*)([^#]*)(.*)/s.exec(address) ?? [];
   const link = /^#(run|exercise|learn)\./i.test(fragment) ? { link: fragment } : {};
-  const given = { ...Object.fromEntries(new URLSearchParams(query)), ...link };
+  const parameters = new URLSearchParams(query);
+  // A frame ignores this attribute.
+  parameters.delete("src");
+  const given = { ...Object.fromEntries(parameters), ...link };
   const isOurs = FRAME_PAGE.test(page);
   const isOtherFigure = "story" in given || "logs" in given || /^#story\./i.test(fragment);
   if (isOtherFigure || !(isOurs || "scenario" in given || "link" in given)) {
@@ -207,13 +221,17 @@ function unwrapped(text: string): string {
   return text.trim().includes(" ") ? text : text.replace(/\s/g, "");
 }
 
-/** As in the element, the later of `scenario` and `link` wins. */
-function withSource(given: Attributes): Pasted {
-  const isSource = ([name]: [string, string]) => name === "scenario" || name === "link";
+/** As in the element, the latest of `scenario`, `link` and `src` wins. The last needs `file`, the text of its file. */
+function withSource(given: Attributes, file?: string): Pasted {
+  const isSource = ([name]: [string, string]) => ["scenario", "link", "src"].includes(name);
   const all = Object.entries(renamed(given, "data-poster", "poster"));
   const [name, value = FIRST_SCENARIO] = all.findLast((it) => isSource(it) && it[1] !== "") ?? [];
+  const source = name === "src" ? file : value;
+  if (source === undefined) {
+    throw new Error(say(words.needs_file, { file: shortAddress(value) }));
+  }
   return {
-    source: name === "link" ? `#${value.slice(value.indexOf("#") + 1)}` : value,
+    source: name === "link" ? `#${source.slice(source.indexOf("#") + 1)}` : source,
     attributes: Object.fromEntries(all.filter((it) => !isSource(it))),
   };
 }

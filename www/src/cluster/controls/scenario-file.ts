@@ -10,7 +10,7 @@ import { holdsEmbedding, openEmbedding } from "./embedding-code.js";
 import { loadFor } from "./later-code.js";
 
 /** The maximum file size. The core also rejects longer files; checking here avoids reading them. */
-const FILE_BYTES_MAX = 64 << 20;
+export const FILE_BYTES_MAX = 64 << 20;
 
 export const FIGURE_READER = new Lazy(async () => {
   const [reader] = await Promise.all([import("./figure-file.js"), STORIES_MODULE.load()]);
