@@ -16,6 +16,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 
+use super::cluster_files::PageFiles;
 use super::copy::{ForeignFiles, NotesCopy};
 use super::manifest::MANIFEST;
 use super::out::site::Site;
@@ -208,7 +209,20 @@ fn check_file(
         page.warnings.retain(|warning| !warning.suits_pandoc);
     }
     report.warn_of_fences(&name, &page);
-    report.record_tags(&name, &check_page(&page, source.tag_syntax()));
+    let tags = check_page(&page, source.tag_syntax());
+    report.record_tags(&name, &tags);
+    let files = PageFiles {
+        host,
+        root: Path::new(""),
+        page: &source.path,
+    };
+    for file in &tags.files {
+        if let Some(path) = files.check(file, &name, report)
+            && options.out.is_some()
+        {
+            left_out::warn_of_unnamed_file(host, file, &path, source, sources, report);
+        }
+    }
     let settings = settings_for(&page, options);
     let Some(folder) = &options.out else {
         for found in &page.blocks {

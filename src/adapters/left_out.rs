@@ -1,13 +1,15 @@
-//! Reports the private files that a copy leaves out, and the pages that refer to them.
+//! Reports the files that a copy leaves out, and the pages that refer to them.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use percent_encoding::percent_decode_str;
 
+use super::Host;
 use super::manifest::{key_of, resolved};
 use super::pages::page::NotesPage;
 use super::pages::references;
+use super::pages::tag_mistakes::ClusterFile;
 use super::private::Privacy;
 use super::report::NotesReport;
 use super::sources::{NotesFile, Sources};
@@ -66,6 +68,33 @@ pub(super) fn warn_of_references(
                 &message,
             );
         }
+    }
+}
+
+/// Warns of a cluster's file, found at `path`, that no argument names or contains. A generator may supply a file at
+/// the site's root, and a private file has its own warning.
+pub(super) fn warn_of_unnamed_file(
+    host: &dyn Host,
+    file: &ClusterFile,
+    path: &Path,
+    source: &NotesFile,
+    sources: &Sources,
+    report: &mut NotesReport,
+) {
+    let is_private = target_of(&file.address, &source.relative).is_some_and(|target| {
+        let mut left_out = sources.left_out.iter();
+        left_out.any(|entry| target.starts_with(&entry.path))
+    });
+    let real = host.canonical(path).ok();
+    let is_copied = sources.files.iter().any(|other| {
+        other.path.file_name() == path.file_name() && host.canonical(&other.path).ok() == real
+    });
+    if !file.address.starts_with('/') && !is_private && !is_copied {
+        let message = format!(
+            "{} is not copied. To publish it, name it in the command.",
+            path.to_string_lossy().replace(char::is_control, " ")
+        );
+        report.warn(&source.path.to_string_lossy(), Some(file.line), &message);
     }
 }
 

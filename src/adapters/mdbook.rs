@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::assets::{PageAssets, data_address};
+use super::cluster_files::PageFiles;
 use super::live::mdbook::{ADVICE, BookScript};
 use super::live::tags;
 use super::origins::BlockOrigins;
@@ -160,8 +161,16 @@ impl<'a> Preprocessor<'a> {
         if String::from_utf8_lossy(&written).contains("{{#") {
             name += " with its includes";
         }
-        self.report
-            .record_tags(&name, &check_page(page, TagSyntax::Html));
+        let tags = check_page(page, TagSyntax::Html);
+        self.report.record_tags(&name, &tags);
+        let files = PageFiles {
+            host: self.host,
+            root: self.root,
+            page: file,
+        };
+        for file in &tags.files {
+            files.check(file, &name, &mut self.report);
+        }
     }
 
     /// Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible.

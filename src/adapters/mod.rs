@@ -14,6 +14,7 @@
 //! | `sources`, `walk` | list and read the author's files |
 //! | `private`, `git_rules`, `left_out` | find and report the files that `--out` must not publish |
 //! | `pages` | finds the blocks in Markdown and HTML |
+//! | `cluster_files` | finds and checks the files that clusters name in `src` |
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `out`, `copy`, `manifest`, `leftovers` | draw the images for `--out`, write the copy, and delete its withdrawn files |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
@@ -22,6 +23,7 @@
 //! | `host`, `error` | the access to files, and its errors |
 
 mod assets;
+mod cluster_files;
 pub mod command;
 mod copy;
 pub mod error;

@@ -3,10 +3,13 @@
 //! A filter does not learn where pandoc will write its page, and so cannot put the script beside it. The author does
 //! that, and names the script in the metadata: `raftarium-script: raftarium.js`.
 
+use std::path::Path;
+
 use serde_json::{Value, json};
 
 use super::{script, tags};
 use crate::adapters::Host;
+use crate::adapters::cluster_files::PageFiles;
 use crate::adapters::pages::tag_mistakes::{TagSyntax, check_html};
 use crate::adapters::pages::tags::{CLUSTER, WaitingTag, may_have_tag, waiting_in_html};
 use crate::adapters::report::NotesReport;
@@ -25,7 +28,7 @@ pub(crate) fn finish_web_page(
     language: Language,
     report: &mut NotesReport,
 ) {
-    warn_of_mistakes(document, report);
+    warn_of_mistakes(host, document, report);
     if address.is_empty() {
         warn_of_clusters(document, ADVICE, report);
         return;
@@ -69,11 +72,25 @@ fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
     waiting
 }
 
-fn warn_of_mistakes(document: &Value, report: &mut NotesReport) {
+fn warn_of_mistakes(host: &dyn Host, document: &Value, report: &mut NotesReport) {
     let html = raw_html_in(document);
-    if may_have_tag(&html) {
-        for mistake in check_html(&html, TagSyntax::Html).mistakes {
-            report.warn(DOCUMENT, None, &mistake.message);
+    if !may_have_tag(&html) {
+        return;
+    }
+    let tags = check_html(&html, TagSyntax::Html);
+    for mistake in tags.mistakes {
+        report.warn(DOCUMENT, None, &mistake.message);
+    }
+    // The document may be outside the working folder, so a file that is not found there gets no warning.
+    let here = Path::new("");
+    let files = PageFiles {
+        host,
+        root: here,
+        page: here,
+    };
+    for file in tags.files {
+        if let Some(fault) = files.find(&file.address).and_then(|it| files.fault_of(&it)) {
+            report.warn(DOCUMENT, None, &fault);
         }
     }
 }

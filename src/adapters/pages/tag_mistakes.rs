@@ -21,6 +21,13 @@ pub(crate) struct CheckedTags {
     pub(crate) cluster_count: usize,
     /// The mistakes, in the order of their lines.
     pub(crate) mistakes: Vec<TagMistake>,
+    pub(crate) files: Vec<ClusterFile>,
+}
+
+/// A file of the site that a cluster names in `src`.
+pub(crate) struct ClusterFile {
+    pub(crate) line: usize,
+    pub(crate) address: String,
 }
 
 pub(crate) struct TagMistake {
@@ -63,6 +70,10 @@ pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
                 checked.cluster_count += 1;
                 let warnings = cluster_attributes::warnings(tag, syntax);
                 checked.mistakes.extend(warnings.into_iter().map(mistake));
+                if let Some(address) = cluster_attributes::file_address(tag, syntax) {
+                    let address = address.into();
+                    checked.files.push(ClusterFile { line, address });
+                }
             }
             if !tag.is_self_closing || syntax == TagSyntax::Html {
                 unclosed[position].push(mistake(unclosed_warning(tag)));

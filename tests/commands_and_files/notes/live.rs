@@ -14,8 +14,11 @@ const LOADER: &str = r#"<a class=\"raft-loader\""#;
 
 /// Runs an adapter in a folder that has the script `src/here.js`.
 fn adapt(command: &mut Command, input: &Value) -> Output {
-    let notes = Notes::with("input", input.to_string());
-    notes.write("src/here.js", "");
+    adapt_in(&Notes::with("src/here.js", ""), command, input)
+}
+
+pub(super) fn adapt_in(notes: &Notes, command: &mut Command, input: &Value) -> Output {
+    notes.write("input", input.to_string());
     let input = File::open(notes.0.path().join("input")).unwrap();
     let output = command.current_dir(&notes.0).stdin(input).output().unwrap();
     assert!(output.status.success(), "{output:?}");
@@ -155,7 +158,7 @@ fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
         ("seed=-1", "integer"),
         ("paused=false", "remove"),
         ("lang=cn", "zh-Hans"),
-        ("scenario=mine.json", "file's text"),
+        ("scenario=mine.json", "src=\"mine.json\""),
         (r#"scenario='{"replica": 3}'"#, "`replicas`"),
         (r#"scenario='{"story": "R1's log is long."}'"#, "&#39;"),
         (r#"scenario="{"replicas": 3}""#, "&#39;"),

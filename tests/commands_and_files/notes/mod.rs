@@ -3,6 +3,7 @@
 
 mod adapters;
 mod checking;
+mod cluster_files;
 mod copies;
 mod images;
 mod in_browsers;

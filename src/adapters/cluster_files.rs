@@ -1,0 +1,116 @@
+//! Finds and checks the files that clusters name in `src`.
+//!
+//! A browser resolves that address within the published site, whose layout we don't know. So we search the places from
+//! which generators publish files.
+
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+
+use percent_encoding::percent_decode_str;
+use raftarium_input::plain::echo;
+
+use super::error::unread;
+use super::pages::tag_mistakes::ClusterFile;
+use super::report::NotesReport;
+use super::{Host, PathKind};
+use crate::document::Document;
+use crate::lesson::Lesson;
+
+/// The folders whose files a generator puts at the site's root. `public` is last, because it may hold an old build.
+const ROOT_FOLDERS: [&str; 3] = ["", "static", "public"];
+
+const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader can download. \
+    Publish a copy without those fields, or the exercise's link.";
+
+/// A page whose clusters may name files.
+pub(super) struct PageFiles<'a> {
+    pub(super) host: &'a dyn Host,
+    /// The folder at which the page's path begins. It is empty for the working folder.
+    pub(super) root: &'a Path,
+    pub(super) page: &'a Path,
+}
+
+impl PageFiles<'_> {
+    /// Warns if a file is not found, or has a fault. Returns its path if it is found. `name` is the page's name in the
+    /// report.
+    pub(super) fn check(
+        &self,
+        file: &ClusterFile,
+        name: &str,
+        report: &mut NotesReport,
+    ) -> Option<PathBuf> {
+        let found = self.find(&file.address);
+        let warning = match &found {
+            Some(path) => self.fault_of(path),
+            None => Some(format!(
+                "The file `{}` was not found among the notes, so it is not checked.",
+                echo(&file.address)
+            )),
+        };
+        if let Some(warning) = warning {
+            report.warn(name, Some(file.line), &warning);
+        }
+        found
+    }
+
+    /// Returns the path, from the root, of the file that an address probably names.
+    pub(super) fn find(&self, address: &str) -> Option<PathBuf> {
+        let path = address.split(['?', '#']).next()?;
+        let path = percent_decode_str(path).decode_utf8_lossy();
+        let folder = self.page.parent().unwrap_or(self.page);
+        let places = if path.starts_with('/') {
+            places_from_site_root(folder, &path)
+        } else {
+            // MkDocs and others publish `a.md` as `a/index.html`.
+            let beside_folder = path.strip_prefix("../").map(|rest| folder.join(rest));
+            let beside_page = std::iter::once(folder.join(&*path));
+            beside_page.chain(beside_folder).collect()
+        };
+        places.into_iter().find(|place| {
+            let kind = self.host.inspect(&self.root.join(place));
+            matches!(kind, Ok(PathKind::File { .. }))
+        })
+    }
+
+    /// Returns a warning if the element would refuse the file, or if the file gives a solution away.
+    pub(super) fn fault_of(&self, path: &Path) -> Option<String> {
+        let name = path.to_string_lossy().replace(char::is_control, " ");
+        match self.has_solution(path) {
+            Ok(has_solution) => has_solution.then(|| format!("{name} {HAS_SOLUTION}")),
+            Err(reason) => Some(format!("{name} can't be opened: {reason}")),
+        }
+    }
+
+    /// Fails with the reason why the element would refuse the file.
+    fn has_solution(&self, path: &Path) -> Result<bool, String> {
+        let bytes_max = Document::JSON_BYTES_MAX;
+        let mut bytes = Vec::new();
+        self.host
+            .open(&self.root.join(path))
+            .and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes))
+            .map_err(|error| unread(&error).to_string())?;
+        if bytes.len() > bytes_max {
+            return Err(format!("it is too long; at most {bytes_max} bytes"));
+        }
+        let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
+        Document::read(&text).map_err(|error| error.to_string())?;
+        Ok(Lesson::read(&text).is_ok_and(|lesson| lesson != lesson.without_solutions()))
+    }
+}
+
+/// Lists the possible places of a file such as `/notes/a.json`, the likeliest first. The site's root may be any folder
+/// around the page, and the address may begin with the site's own folder on its server.
+fn places_from_site_root(folder: &Path, address: &str) -> Vec<PathBuf> {
+    let mut outermost_first: Vec<&Path> = folder.ancestors().collect();
+    outermost_first.reverse();
+    let mut places = Vec::new();
+    for (slash, _) in address.match_indices('/') {
+        let rest = address[slash..].trim_start_matches('/');
+        for published in ROOT_FOLDERS {
+            for root in &outermost_first {
+                places.push(root.join(published).join(rest));
+            }
+        }
+    }
+    places
+}

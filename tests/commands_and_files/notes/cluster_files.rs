@@ -1,0 +1,129 @@
+//! Tests the files that clusters name in `src`.
+
+use serde_json::json;
+
+use super::Notes;
+use super::live::adapt_in;
+use crate::program::{command, stderr, stdout};
+
+const VALID: &str = "\u{feff}// By hand\r\n{ \"replicas\": 3, }";
+const INVALID: &str = r#"{ "replica": 3 }"#;
+const EXERCISE: &str = include_str!("../../worlds/lessons/majority.json");
+
+fn tag(address: &str) -> String {
+    format!(
+        "<script src=\"raftarium.js\"></script>\n<raft-cluster src=\"{address}\"></raft-cluster>\n"
+    )
+}
+
+/// Runs the command, and returns its warnings.
+fn warnings(notes: &Notes, arguments: &str) -> Vec<String> {
+    let output = notes.run(arguments, 0);
+    let lines = stdout(&output).lines();
+    lines
+        .filter(|line| line.contains(": warning: "))
+        .map(|line| line.replace('\\', "/"))
+        .collect()
+}
+
+#[test]
+fn a_file_is_found_where_generators_publish_it() {
+    for (address, file) in [
+        ("a.json", "docs/week/a.json"),
+        ("my%20run.json?v=2", "docs/week/my run.json"),
+        ("../a.json", "docs/week/a.json"),
+        ("/a.json", "docs/a.json"),
+        ("/course/week/a.json", "docs/week/a.json"),
+        ("/runs/a.json", "docs/public/runs/a.json"),
+        ("/a.json", "static/a.json"),
+    ] {
+        let notes = Notes::with("docs/week/page.md", tag(address));
+        let missing = warnings(&notes, "docs");
+        assert!(matches!(&missing[..], [it] if it.contains("was not found")));
+        notes.write(file, INVALID);
+        let expected = format!("docs/week/page.md:2: warning: {file} can't be opened");
+        let invalid = warnings(&notes, "docs");
+        assert!(
+            matches!(&invalid[..], [it] if it.starts_with(&expected) && it.contains("`replicas`")),
+            "{address}: {invalid:?}"
+        );
+        notes.write(file, VALID);
+        assert_eq!(warnings(&notes, "docs"), [""; 0], "{address}");
+    }
+}
+
+#[test]
+fn an_address_that_names_no_file_of_the_notes_is_not_checked() {
+    for address in [
+        "https://example.edu/a.json",
+        "//example.edu/a.json",
+        "data:,1",
+        "{{ base }}/a.json",
+        "",
+    ] {
+        let notes = Notes::with("a.md", tag(address));
+        assert_eq!(warnings(&notes, "a.md"), [""; 0], "{address}");
+    }
+}
+
+#[test]
+fn each_encoding_is_read_as_the_element_reads_it() {
+    let notes = Notes::with("a.md", tag("a.json"));
+    let wide: Vec<u8> = VALID.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    notes.write("a.json", wide);
+    assert_eq!(warnings(&notes, "a.md"), [""; 0]);
+    notes.write("a.json", b"{ \"title\": \"\xc9lection\" }");
+    assert!(warnings(&notes, "a.md")[0].contains("UTF-8"));
+}
+
+#[test]
+fn a_solution_gets_a_warning_from_the_command_and_from_the_adapters() {
+    let notes = Notes::with("src/a.md", tag("/a.json"));
+    notes.write("src/a.json", EXERCISE);
+    let chapter = json!({ "Chapter": { "path": "a.md", "content": tag("/a.json") } });
+    let context = json!({ "renderer": "html", "root": notes.0.path() });
+    let book = json!([context, { "items": [chapter] }]);
+    // pandoc may run in any folder of a site, so a file that is not found there gets no warning.
+    let html = tag("src/a.json") + &tag("/elsewhere.json");
+    let document = json!({ "meta": {}, "blocks": [{ "t": "RawBlock", "c": ["html", html] }] });
+    let of_pandoc = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
+    let in_book = adapt_in(&notes, command().args(["notes", "--mdbook"]), &book);
+    let in_document = adapt_in(&notes, command().arg("html").envs(of_pandoc), &document);
+    for said in [
+        stdout(&notes.run("src", 0)),
+        stderr(&in_book),
+        stderr(&in_document),
+    ] {
+        assert_eq!(said.matches("warning: ").count(), 1, "{said}");
+        assert!(said.contains("a.json holds a task's `solution`"), "{said}");
+    }
+    let public = raftarium::lesson::Lesson::from_json(EXERCISE).unwrap();
+    let public = serde_json::to_string(&public.without_solutions()).unwrap();
+    notes.write("src/a.json", public);
+    assert_eq!(warnings(&notes, "src"), [""; 0]);
+}
+
+#[test]
+fn a_copy_has_the_file_or_says_that_it_lacks_it() {
+    let notes = Notes::with("notes/a.md", tag("a.json"));
+    notes.write("notes/a.json", VALID);
+    let alone = warnings(&notes, "notes/a.md --out out");
+    assert!(matches!(&alone[..], [it] if it.contains("a.json is not copied")));
+    assert_eq!(notes.published(), ["a.md"]);
+    assert_eq!(warnings(&notes, "notes --out out"), [""; 0]);
+    assert_eq!(notes.read("out/a.json"), VALID);
+
+    notes.write("notes/a.md", tag(".a.json"));
+    notes.write("notes/.a.json", VALID);
+    let private = warnings(&notes, "notes --out out");
+    assert!(matches!(&private[..], [it] if it.contains(".a.json is not copied")));
+}
+
+#[test]
+fn an_earlier_copy_is_not_checked_in_place_of_its_source() {
+    let notes = Notes::with("notes/a.md", tag("/a.json"));
+    notes.write("notes/a.json", VALID);
+    assert_eq!(warnings(&notes, "notes --out public"), [""; 0]);
+    notes.write("notes/a.json", INVALID);
+    assert!(warnings(&notes, "notes --out public")[0].contains("notes/a.json can't be opened"));
+}
