@@ -1,4 +1,4 @@
-//! Feeds in mutated histories. Each is either refused with a line number, or judged.
+//! Feeds in mutated histories. Each is refused as invalid text or with a line number, or is judged.
 
 use raftarium::history::{History, HistoryError, Verdict};
 
@@ -47,6 +47,9 @@ pub(crate) fn histories(bytes: &[u8]) -> Option<Verdict> {
         Ok(history) => history,
         Err(HistoryError::Malformed { line, fault, .. }) => {
             assert!(line > 0 && !fault.is_empty());
+            return None;
+        }
+        Err(HistoryError::Unreadable(_)) if text.contains(&0) || str::from_utf8(&text).is_err() => {
             return None;
         }
         Err(HistoryError::Unreadable(error)) => panic!("memory can be read: {error}"),
