@@ -1,9 +1,7 @@
 //! Refuses the teacher's lists and tables if they are not valid text, because their names go into the gradebook.
 
-use raftarium_input::NotTextError;
-
 use super::is_exercise_file;
-use crate::grading::files::{Document, is_mail, without_extension};
+use crate::grading::files::{Document, Unread, is_mail, without_extension};
 use crate::grading::matching::Matcher;
 use crate::grading::{codes, folders};
 use crate::sim::scenario::ScenarioError;
@@ -36,7 +34,7 @@ pub(super) fn refuse_lists(
     {
         Some(list) => Err(ScenarioError::new(
             "codes",
-            format!("{}: {NotTextError}", list.title()),
+            format!("{}: {}", list.title(), Unread::NotUtf8),
         )),
         None => Ok(()),
     }

@@ -50,7 +50,7 @@ pub(super) const FILE_CODES_MAX: usize = 100;
 pub(super) enum Unread {
     #[error("it is not text; pictures and PDF files are not read")]
     NoText,
-    #[error("{NotTextError}")]
+    #[error("{NotTextError} or xlsx")]
     NotUtf8,
     #[error("it is damaged, empty or protected by a password")]
     Damaged,
@@ -146,7 +146,7 @@ enum Content {
 #[derive(Debug, Default)]
 pub(super) struct Documents {
     pub(super) list: Vec<Document>,
-    /// The warnings about sheets.
+    /// The warnings about sheets and archives.
     warnings: Vec<String>,
     /// The paths of the hidden files and folders, by their names.
     hidden: BTreeMap<String, Vec<String>>,
@@ -171,7 +171,7 @@ impl Documents {
         self.add_nested(&path, fits.map(|()| bytes), in_folder, 0)
     }
 
-    /// Names everything that was left out.
+    /// Names everything that was left out, and the archives whose names have lost letters.
     pub(super) fn warnings(&self) -> Vec<String> {
         let hidden = self.hidden.iter().map(|(name, paths)| match &paths[..] {
             [path] => format!("“{path}” was not used: it is hidden."),
@@ -253,7 +253,7 @@ impl Documents {
                 let is_teachers =
                     document.is_table && !in_folder && codes::starts(&text).take(2).count() != 1;
                 if document.is_garbled && is_teachers {
-                    return Err(NotTextError.to_string());
+                    return Err(Unread::NotUtf8.to_string());
                 }
                 Ok(text)
             }
@@ -318,6 +318,13 @@ impl Documents {
     }
 
     fn add_archive(&mut self, path: &str, archive: &Archive, depth: usize) -> Result<(), String> {
+        let has_lost_letters = |member: &Member| member.name.contains(lines::is_lost);
+        // An archive inside another is a student's, and its own name shows whose.
+        if depth == 0 && archive.members.iter().any(has_lost_letters) {
+            self.warnings.push(format!(
+                "Some file names in “{path}” are not in UTF-8, so signs such as \u{fffd} or \u{28fc} replace their letters. To keep the names, unpack the archive first."
+            ));
+        }
         let folder = without_extension(path);
         for member in &archive.members {
             let bytes = self.unpack(member);

@@ -59,7 +59,7 @@ fn a_class_list_in_an_older_encoding_is_refused_wherever_it_is() {
         for path in ["list.csv", "c/list.csv"] {
             let files = [(path, &list[..]), ("c/7100000.txt", code.as_bytes())];
             let error = try_grade(&exercise(), &files, ten_points()).expect_err("it is refused");
-            assert!(error.ends_with("in Excel as “CSV UTF-8”"), "{error}");
+            assert!(error.ends_with("as “CSV UTF-8” or xlsx"), "{error}");
             // Whoever adds a file knows its name.
             assert!(path == "list.csv" || error.contains(path), "{error}");
         }
@@ -110,6 +110,10 @@ fn folders_whose_names_become_equal_stay_separate() {
         .find(is_good)
         .expect("it is asked about");
     assert_eq!(keys.len(), 2);
+    let advice = "unpack the archive first";
+    assert!(sheet.review().contains(advice));
+    let intact = answered(&archive("UTF-8", &files), &json!({}));
+    assert!(!intact.review().contains(advice));
 
     // The answer still means the same file in a later archive.
     files.insert(0, ("Mäller/a.txt", &bad));
