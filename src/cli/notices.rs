@@ -1,7 +1,9 @@
 //! The notices of a simulated run, as `run` and `replay --trace` print them.
 
 use raftarium::raft::variant::Variant;
+use raftarium::sim::action::MessageId;
 use raftarium::sim::notice::{Notice, TraceEvent};
+use raftarium::sim::view::{BodyView, ClientBodyView, Endpoint};
 use raftarium::sim::{CandidateFetch, StrandedFollower, World};
 use raftarium::text;
 use serde::Serialize;
@@ -44,6 +46,23 @@ impl<'a> Explained<'a> {
             None => line,
         })
     }
+}
+
+/// Returns the line about a message in flight, if it is a redirect.
+pub(super) fn redirect(world: &World, message: MessageId) -> Option<String> {
+    let detail = world.message_detail(message)?;
+    let (
+        BodyView::Client(ClientBodyView::Redirect { leader, .. }),
+        Endpoint::Replica(replica),
+        Endpoint::Client(client),
+    ) = (detail.body, detail.view.from, detail.view.to)
+    else {
+        return None;
+    };
+    Some(match leader {
+        Some(leader) => format!("{replica} redirects C{} to {leader}", client.0),
+        None => format!("{replica} redirects C{}, but knows no leader", client.0),
+    })
 }
 
 /// Returns the warning about a follower that its leader will not repair.

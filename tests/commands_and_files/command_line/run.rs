@@ -50,9 +50,23 @@ fn a_role_that_no_replica_has_is_named_in_the_reason() {
 fn quiet_leaves_out_ordinary_requests_and_nothing_else() {
     let all = run_report(LOST_ENTRIES, &["--until", "2"]);
     let quiet = run_report(LOST_ENTRIES, &["--until", "2", "--quiet"]);
-    let (requests, others): (Vec<_>, Vec<_>) = all.lines().partition(|it| it.contains(" put "));
+    let is_request = |line: &&str| line.contains(" put ") || line.contains(" redirects ");
+    let (requests, others): (Vec<_>, Vec<_>) = all.lines().partition(is_request);
     assert!(requests.len() > 30, "{all}");
     assert_eq!(quiet.lines().collect::<Vec<_>>(), others);
+}
+
+#[test]
+fn a_redirect_is_printed_between_the_request_and_its_answer() {
+    let output = raftarium(&["run", "replicated-put", "--until", "0.9"]);
+    let said = stdout(&output);
+    let place = |words| said.find(words).expect(said);
+    assert!(
+        place("let C1 put") < place("R5 redirects C1 to R3"),
+        "{said}"
+    );
+    assert!(place("R5 redirects C1 to R3") < place("written after"));
+    assert_eq!(said.matches("redirects").count(), 1, "{said}");
 }
 
 #[test]
