@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::raft::{LogIndex, ReplicaId};
+use crate::sim::scenario::Party;
 
 /// A part of the picture of the cluster that a lesson step can highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,21 +38,6 @@ pub enum Subject {
         #[cfg_attr(target_family = "wasm", tsify(type = "number | \"client\""))]
         to: Option<Party>,
     },
-}
-
-/// The sender or the receiver of a message. A file has a replica's number, or `"client"`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(
-    rename_all = "snake_case",
-    expecting = "expected the number of a replica, or `client`"
-)]
-#[non_exhaustive]
-pub enum Party {
-    /// The learner.
-    Client,
-    /// A replica.
-    #[serde(untagged)]
-    Replica(ReplicaId),
 }
 
 impl Subject {

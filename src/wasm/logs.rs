@@ -2,7 +2,7 @@
 
 use js_sys::Float64Array;
 use raftarium::raft::LogIndex;
-use raftarium::sim::view::{EntryView, LogsView, StoryMoment};
+use raftarium::sim::view::{EntryView, LogsView, StoryMessage, StoryMoment};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -55,5 +55,12 @@ impl Simulation {
     /// Returns the moments of the narration's steps that have occurred so far.
     pub fn story(&self) -> Result<Vec<Ts<StoryMoment>>, JsValue> {
         self.world().story().iter().map(give).collect()
+    }
+
+    /// Returns the messages that steps of the narration wait for: those that have arrived at this very time,
+    /// and those that are on their way to the next step.
+    #[wasm_bindgen(js_name = storyMessages)]
+    pub fn story_messages(&self) -> Result<Vec<Ts<StoryMessage>>, JsValue> {
+        self.world().story_messages().iter().map(give).collect()
     }
 }

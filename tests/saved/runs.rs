@@ -108,3 +108,14 @@ fn linked_stories_end_with_the_same_logs() {
         assert_eq!(format!("{:?}", story.logs()), logs, "{name}");
     }
 }
+
+#[test]
+fn steps_that_wait_for_messages_keep_their_moments() {
+    let [file, link] = ["json", "link"].map(|ending| case(&format!("0.10.0/arrivals.{ending}")));
+    assert_eq!(link.recording.scenario, file.recording.scenario);
+    let mut world = file.recording.beginning().expect("it is valid");
+    world.run_until(1_000_000);
+    let times_us: Vec<u64> = world.story().iter().map(|it| it.at_us).collect();
+    let expected_us = [22_000, 208_849, 220_765, 261_445, 522_000, 622_000];
+    assert_eq!(times_us, expected_us);
+}

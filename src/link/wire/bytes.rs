@@ -302,12 +302,18 @@ pub(super) use record;
 
 /// Implements `Wire` for an enum with numbered variants and fields: `choice!(Type, "what it is" { 0: Variant
 /// { 1: field }, 1: Other {} })`.
+///
+/// `Type as Number` omits the length, so that an enum which was once written with `names!` keeps its bytes. Its
+/// fields then reach to the end of the enclosing value, which must therefore be an `Option`.
 macro_rules! choice {
-    ($type:ident, $what:literal {
+    ($type:ident, $what:literal $variants:tt) => {
+        choice!($type as Bytes, $what $variants);
+    };
+    ($type:ident as $form:ident, $what:literal {
         $($number:literal: $variant:ident { $($at:literal: $field:ident),* $(,)? }),* $(,)?
     }) => {
         impl Wire for $type {
-            const FORM: Form = Form::Bytes;
+            const FORM: Form = Form::$form;
 
             fn write(&self, _: &Self, out: &mut Writer) {
                 match self {

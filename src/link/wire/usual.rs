@@ -9,10 +9,11 @@ use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::action::{Action, MessageId, Target, UnfinishedWrite};
 use crate::sim::ratio::Ratio;
 use crate::sim::scenario::{
-    Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Protocol,
-    ReadMode, ReplicationMode, Scenario, SnapshotSettings, StoreSettings, Story, StoryEvent,
-    StoryStep, TimedAction, Timers, Timing, Workload,
+    Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Party,
+    Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, StoreSettings, Story,
+    StoryEvent, StoryStep, TimedAction, Timers, Timing, Workload,
 };
+use crate::sim::view::MessageKind;
 
 /// A type with a usual value, which a link omits.
 pub(in crate::link) trait Usual: Clone {
@@ -74,6 +75,8 @@ usual! {
         replica: None,
     };
     StoryEvent = Self::ElectionStarted;
+    MessageKind = Self::RequestVote;
+    Party = Self::Client;
     Timing = Self::default();
     Timers = Self::default();
     Clock = Self {

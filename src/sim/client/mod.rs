@@ -23,6 +23,8 @@ use raftarium_raft::rng::Pcg32;
 pub(super) use self::driver::{ClientFact, ClientInput, ClientOutput, Clients};
 use super::scenario::ReadMode;
 
+/// The client that represents the user of the web page.
+pub(super) const PERSON: ClientId = ClientId(1);
 /// The maximum number of operations that a client queues after its current request.
 pub(super) const QUEUE_MAX: usize = 10_000;
 

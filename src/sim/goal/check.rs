@@ -6,8 +6,8 @@ use raftarium_raft::ReplicaId;
 use super::actions::check_name;
 use super::{Goal, InSync};
 use crate::property;
-use crate::scenario::ScenarioError;
 use crate::scenario::action::Target;
+use crate::scenario::{ScenarioError, StoryEvent};
 
 /// The maximum total number of conditions in goals that are set together.
 const CONDITIONS_MAX: usize = 256;
@@ -111,6 +111,9 @@ impl Check {
                 let message = format!("must be a put such as \"x=1\", not \"{}\"", echo(write));
                 return fault(path, message);
             }
+        }
+        if let Some(StoryEvent::Arrived { .. }) = goal.event {
+            return fault("event", "only a step can wait for a message, in its `on`");
         }
         if let Some(name) = &goal.did {
             check_name("did", name)?;

@@ -109,6 +109,7 @@ pub struct Goal {
 
     /// This event has happened since the start of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(target_family = "wasm", tsify(type = "Exclude<StoryEvent, object>"))]
     pub event: Option<StoryEvent>,
     /// With `event`: the event happened to this client.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -12,11 +12,11 @@
 
 use std::mem::{Discriminant, discriminant};
 
-use raftarium_raft::kv::ClientId;
 use serde::Serialize;
 
 use super::intervention::said;
 use super::moment::{MarkKind, is_fault, is_well_before, moment_of};
+use crate::client::PERSON;
 use crate::scenario::action::Action;
 use crate::server::{Server, TermLeader};
 use crate::view::Status;
@@ -32,8 +32,6 @@ const SLOTS_MAX: usize = 4_096;
 const JOURNAL_MAX: usize = 1_024;
 /// The approximate limit on the size of a branch's journal, in bytes.
 const JOURNAL_BYTES_MAX: usize = 1024 * 1024;
-/// The client that represents the user of the web page.
-const PERSON: ClientId = ClientId(1);
 /// The approximate size of a notice without its strings, in bytes.
 const NOTICE_BYTES: usize = 224;
 

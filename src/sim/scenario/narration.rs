@@ -6,7 +6,9 @@ use raftarium_raft::ReplicaId;
 use serde::de::{self, Deserialize, Deserializer, SeqAccess, Visitor};
 use serde::{Deserialize as Read, Serialize};
 
-use super::limits::{NARRATION_BYTES_MAX, NUMBER_MAX, Valid, replica, size, within};
+use super::ScenarioError;
+use super::limits::{NARRATION_BYTES_MAX, NUMBER_MAX, Valid, apart, replica, size, within};
+use crate::view::MessageKind;
 
 /// The narration that tells the viewer of a scenario what to watch for. In a file it is a text, or a list of
 /// [steps](StoryStep).
@@ -41,9 +43,9 @@ pub struct StoryStep {
 }
 
 /// An event that can trigger a step of a narration. Each is a kind of [trace
-/// event](crate::view::trace::TraceEvent).
+/// event](crate::view::trace::TraceEvent), except for the arrival of a message, which is too frequent for that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Read)]
-#[serde(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub enum StoryEvent {
     /// A replica becomes a candidate.
@@ -89,6 +91,33 @@ pub enum StoryEvent {
     Stuck,
     /// A property is broken.
     Violated,
+    /// A message reaches its receiver. No condition can test this event.
+    Arrived {
+        /// The kind of the message.
+        kind: MessageKind,
+        /// The sender: a replica's number, or `"client"` for the reader. By default, any sender counts.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(target_family = "wasm", tsify(type = "number | \"client\""))]
+        from: Option<Party>,
+        /// The receiver, written like `from`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(target_family = "wasm", tsify(type = "number | \"client\""))]
+        to: Option<Party>,
+    },
+}
+
+/// The sender or the receiver of a message. A file has a replica's number, or `"client"`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Read)]
+#[serde(
+    rename_all = "snake_case",
+    expecting = "expected the number of a replica, or `client`"
+)]
+pub enum Party {
+    /// The user's own client.
+    Client,
+    /// A replica.
+    #[serde(untagged)]
+    Replica(ReplicaId),
 }
 
 const STEPS_MAX: usize = 64;
@@ -124,7 +153,7 @@ fn validate_steps(steps: &[StoryStep], replicas: u16) -> Valid {
     size("", bytes, 1..=NARRATION_BYTES_MAX, "bytes")?;
     let mut least_us = 0;
     for (number, step) in steps.iter().enumerate() {
-        let faulty = |e: super::ScenarioError| e.within(format_args!("[{number}]"));
+        let faulty = |e: ScenarioError| e.within(format_args!("[{number}]"));
         if let Some(at_us) = step.at_us {
             within("at_us", at_us, least_us..=NUMBER_MAX).map_err(faulty)?;
             least_us = at_us;
@@ -132,8 +161,40 @@ fn validate_steps(steps: &[StoryStep], replicas: u16) -> Valid {
         if let Some(id) = step.replica {
             replica("replica", id, replicas).map_err(faulty)?;
         }
+        if let Some(StoryEvent::Arrived { kind, from, to }) = step.on {
+            let checked = validate_ends(kind, from, to, replicas);
+            checked.map_err(|e| faulty(e.within("on.arrived")))?;
+        }
     }
     Ok(())
+}
+
+/// Checks that a message of this kind can travel between these ends, since its step would otherwise never appear.
+fn validate_ends(
+    kind: MessageKind,
+    from: Option<Party>,
+    to: Option<Party>,
+    replicas: u16,
+) -> Valid {
+    let from_client = kind == MessageKind::ClientRequest;
+    let to_client = [MessageKind::ClientAnswer, MessageKind::ClientRedirect].contains(&kind);
+    for (path, party, is_client) in [("from", from, from_client), ("to", to, to_client)] {
+        let expected = match (party, is_client) {
+            (None, _) | (Some(Party::Client), true) => continue,
+            (Some(Party::Replica(id)), false) => {
+                replica(path, id, replicas)?;
+                continue;
+            }
+            (Some(_), true) => "\"client\"",
+            (Some(_), false) => "a replica's number",
+        };
+        let message = format!("must be {expected} for this kind of message");
+        return Err(ScenarioError::new(path, message));
+    }
+    match (from, to) {
+        (Some(Party::Replica(from)), Some(Party::Replica(to))) => apart("to", from, to),
+        _ => Ok(()),
+    }
 }
 
 impl Default for Story {
@@ -242,6 +303,26 @@ mod tests {
             (
                 r#"[{"say": "a", "on": "rain"}]"#,
                 "story[0].on: unknown name `rain`",
+            ),
+            (
+                r#"[{"say": "a", "on": {"arrived": {"kind": "redirect"}}}]"#,
+                "story[0].on.arrived.kind: unknown name `redirect`",
+            ),
+            (
+                r#"[{"say": "a", "on": {"arrived": {"kind": "heartbeat", "to": 6}}}]"#,
+                "story[0].on.arrived.to: there is no replica 6, only 1 to 5",
+            ),
+            (
+                r#"[{"say": "a", "on": {"arrived": {"kind": "heartbeat", "from": 2, "to": 2}}}]"#,
+                "story[0].on.arrived.to: R2 has no link to itself",
+            ),
+            (
+                r#"[{"say": "a", "on": {"arrived": {"kind": "client_redirect", "to": 1}}}]"#,
+                "story[0].on.arrived.to: must be \"client\" for this kind",
+            ),
+            (
+                r#"[{"say": "a", "on": {"arrived": {"kind": "vote_denied", "from": "client"}}}]"#,
+                "story[0].on.arrived.from: must be a replica's number for this kind",
             ),
         ] {
             let message = narration(json).expect_err("it is faulty");

@@ -3,7 +3,7 @@
 
 use raftarium_raft::kv::Answer;
 use raftarium_raft::{self as raft, ReplicaId, Term};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::{CommandView, Endpoint, EntryView};
 use crate::scenario::action::MessageId;
@@ -12,7 +12,7 @@ use crate::scenario::action::MessageId;
 macro_rules! message_kinds {
     ($($(#[$doc:meta])* $kind:ident = $number:literal,)*) => {
         /// The kind of a message.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(rename_all = "snake_case")]
         #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
         #[repr(u8)]
@@ -120,6 +120,18 @@ pub struct MessageDetail {
     /// [`World::log_commands`](crate::World::log_commands): `x=1`, or `3 entries`. It is empty if the message
     /// has neither a command nor entries.
     pub short: String,
+}
+
+/// A message that a step of the narration [waits for](crate::scenario::StoryEvent::Arrived).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct StoryMessage {
+    /// The number of the step, from 0.
+    pub step: u32,
+    /// True if the message has arrived in this very microsecond, and false if it is in flight.
+    pub has_arrived: bool,
+    /// The message.
+    pub message: MessageDetail,
 }
 
 /// The body of a message, with the field names of the Raft paper.

@@ -13,7 +13,9 @@ pub mod trace;
 use std::fmt;
 
 pub use logs::{LogRange, LogsView, StoryMoment, TermRun};
-pub use messages::{BodyView, ClientBodyView, MessageDetail, MessageKind, MessageView};
+pub use messages::{
+    BodyView, ClientBodyView, MessageDetail, MessageKind, MessageView, StoryMessage,
+};
 use raftarium_raft::flaw::Flaw;
 use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Operation};
 use raftarium_raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, Term};

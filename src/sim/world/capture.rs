@@ -17,7 +17,7 @@ use crate::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LogView, MemberKind, MembershipView, MessageDetail, MessageView,
     PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind, RuleView,
-    SessionView, StoryMoment, TimerTicks, TimerView, View, short,
+    SessionView, StoryMessage, StoryMoment, TimerTicks, TimerView, View, short,
 };
 
 /// The maximum number of entries from the end of a log that a view includes.
@@ -61,16 +61,7 @@ impl World {
 
     /// Returns the details of one message, or `None` if it is not in flight.
     pub fn message_detail(&self, id: MessageId) -> Option<MessageDetail> {
-        let packet = self.network.get(id)?;
-        Some(MessageDetail {
-            view: message_view(packet),
-            body: body_view(&packet.body),
-            entries: (packet.body.entries().into_iter().flatten())
-                .map(EntryView::of)
-                .collect(),
-            chunk_bytes: packet.body.chunk().len() as u64,
-            short: carried(&packet.body),
-        })
+        self.network.get(id).map(message_detail)
     }
 
     /// Returns the details of one replica, with at most `entries` entries from the end of its log, and at
@@ -138,6 +129,23 @@ impl World {
     /// far.
     pub fn story(&self) -> Vec<StoryMoment> {
         self.observers.narration.moments(self.events, self.now_us)
+    }
+
+    /// Returns the messages whose arrival has triggered a step of the narration in this microsecond, and then the
+    /// messages in flight whose arrival would trigger the next step.
+    pub fn story_messages(&self) -> Vec<StoryMessage> {
+        let narration = &self.observers.narration;
+        let next = self.story().len();
+        let view = |step: usize, packet: &Packet| StoryMessage {
+            step: count(step),
+            has_arrived: step < next,
+            message: message_detail(packet),
+        };
+        let arrived = narration.arrived_at(self.now_us);
+        let mut messages: Vec<_> = arrived.map(|(step, packet)| view(step, packet)).collect();
+        let awaited = narration.awaited_by(next, self.network.packets());
+        messages.extend(awaited.into_iter().map(|packet| view(next, packet)));
+        messages
     }
 
     /// Returns the entries that any replica has applied, in order. This includes compacted entries, as far
@@ -360,6 +368,18 @@ fn client_view(client: &Client) -> ClientView {
         }),
         queued: count(client.queued()),
         away: client.is_away(),
+    }
+}
+
+fn message_detail(packet: &Packet) -> MessageDetail {
+    MessageDetail {
+        view: message_view(packet),
+        body: body_view(&packet.body),
+        entries: (packet.body.entries().into_iter().flatten())
+            .map(EntryView::of)
+            .collect(),
+        chunk_bytes: packet.body.chunk().len() as u64,
+        short: carried(&packet.body),
     }
 }
 

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use raftarium_raft::ReplicaId;
 
-use crate::scenario::{Story, StoryEvent, StoryStep};
+use crate::client::PERSON;
+use crate::network::packet::{Fate, Packet};
+use crate::scenario::{Party, Story, StoryEvent, StoryStep};
 use crate::view::trace::{Notice, TraceEvent};
 use crate::view::{Endpoint, StoryMoment};
 
@@ -13,6 +15,17 @@ use crate::view::{Endpoint, StoryMoment};
 pub(crate) struct NarrationProgress {
     steps: Arc<[StoryStep]>,
     reached: Vec<StoryMoment>,
+    /// The events that steps have waited for, in the latest microsecond that had any.
+    triggered: Vec<Triggered>,
+}
+
+/// An event for which a step has waited.
+#[derive(Clone, Debug)]
+struct Triggered {
+    step: usize,
+    at_us: u64,
+    /// The message whose arrival was the event.
+    message: Option<Packet>,
 }
 
 impl NarrationProgress {
@@ -20,6 +33,7 @@ impl NarrationProgress {
         Self {
             steps: narration.steps().into(),
             reached: Vec::new(),
+            triggered: Vec::new(),
         }
     }
 
@@ -30,29 +44,95 @@ impl NarrationProgress {
 
     /// Advances the narration if the notice is the event that the next step waits for.
     pub(super) fn on_notice(&mut self, notice: &Notice) {
-        if self.reached.len() == self.steps.len() {
+        let now = StoryMoment {
+            events: notice.event,
+            at_us: notice.at_us,
+        };
+        self.trigger(now, None, &|step| {
+            step.on.is_some()
+                && step.on == narration_event(&notice.what)
+                && step.replica.is_none_or(|id| is_about(&notice.what, id))
+        });
+    }
+
+    /// Advances the narration if the next step waits for the arrival of this message.
+    pub(super) fn on_arrival(&mut self, packet: &Packet, now: StoryMoment) {
+        self.trigger(now, Some(packet), &|step| waits_for(step, packet));
+    }
+
+    /// Returns the steps that an arrival has brought at this time, each with its message.
+    pub(super) fn arrived_at(&self, now_us: u64) -> impl Iterator<Item = (usize, &Packet)> {
+        self.triggered
+            .iter()
+            .filter(move |it| it.at_us == now_us && it.step < self.reached.len())
+            .filter_map(|it| Some((it.step, it.message.as_ref()?)))
+    }
+
+    /// Returns the messages in flight that will bring a step if they arrive as planned.
+    pub(super) fn awaited_by<'a>(
+        &self,
+        step: usize,
+        flight: impl Iterator<Item = &'a Packet>,
+    ) -> Vec<&'a Packet> {
+        let Some(step) = self.steps.get(step).filter(|step| is_arrival(step)) else {
+            return Vec::new();
+        };
+        flight
+            .filter(|packet| packet.fate == Fate::Arrives && packet.held_us().is_none())
+            .filter(|packet| waits_for(step, packet) && is_due(step, packet.arrive_us))
+            .collect()
+    }
+
+    /// Gives an event to the first step that waits for it, and advances past the steps that have their events.
+    fn trigger(
+        &mut self,
+        now: StoryMoment,
+        message: Option<&Packet>,
+        waits: &dyn Fn(&StoryStep) -> bool,
+    ) {
+        self.on_event(now.events, now.at_us);
+        let first = self.reached.len();
+        // With a fixed latency, messages arrive together, in an order that the author cannot see. So the later steps
+        // may use the events that precede the awaited arrival within its microsecond.
+        let mut candidates = match self.steps.get(first) {
+            Some(next) if is_arrival(next) => first..self.steps.len(),
+            Some(_) => first..first + 1,
+            None => first..first,
+        };
+        let new = candidates.find(|&number| {
+            let step = &self.steps[number];
+            waits(step) && is_due(step, now.at_us) && !self.is_triggered(number, now.at_us)
+        });
+        // A step is also about the further messages of its kind that arrive with its own.
+        let known = self
+            .triggered
+            .iter()
+            .find(|it| message.is_some() && it.at_us == now.at_us && waits(&self.steps[it.step]));
+        let Some(step) = new.or(known.map(|it| it.step)) else {
             return;
+        };
+        self.triggered.retain(|it| it.at_us == now.at_us);
+        self.triggered.push(Triggered {
+            step,
+            at_us: now.at_us,
+            message: message.cloned(),
+        });
+        while self.is_triggered(self.reached.len(), now.at_us) {
+            self.reached.push(now);
+            self.pass_time(now.events, now.at_us);
         }
-        self.on_event(notice.event, notice.at_us);
-        if let Some(next) = self.steps.get(self.reached.len())
-            && next.on.is_some()
-            && next.on == narration_event(&notice.what)
-            && next.replica.is_none_or(|id| is_about(&notice.what, id))
-            && next.at_us.is_none_or(|at_us| at_us <= notice.at_us)
-        {
-            self.reached.push(StoryMoment {
-                events: notice.event,
-                at_us: notice.at_us,
-            });
-            self.pass_time(notice.event, notice.at_us);
-        }
+    }
+
+    fn is_triggered(&self, step: usize, at_us: u64) -> bool {
+        let mut triggered = self.triggered.iter();
+        triggered.any(|it| it.step == step && it.at_us == at_us)
     }
 
     /// Advances past the steps that wait for no event and whose time has come.
     fn pass_time(&mut self, events: u64, now_us: u64) {
         while let Some(next) = self.steps.get(self.reached.len())
             && next.on.is_none()
-            && next.at_us.is_none_or(|at_us| at_us <= now_us)
+            && is_due(next, now_us)
         {
             let before_us = self.reached.last().map_or(0, |it| it.at_us);
             let at_us = next.at_us.unwrap_or(before_us).max(before_us);
@@ -62,10 +142,38 @@ impl NarrationProgress {
 
     /// Returns the moments of all steps that have been reached by now.
     pub(super) fn moments(&self, events: u64, now_us: u64) -> Vec<StoryMoment> {
-        let mut progress = self.clone();
+        let mut progress = Self {
+            steps: Arc::clone(&self.steps),
+            reached: self.reached.clone(),
+            triggered: Vec::new(),
+        };
         progress.pass_time(events, now_us);
         progress.reached
     }
+}
+
+fn is_due(step: &StoryStep, now_us: u64) -> bool {
+    step.at_us.is_none_or(|at_us| at_us <= now_us)
+}
+
+fn is_arrival(step: &StoryStep) -> bool {
+    matches!(step.on, Some(StoryEvent::Arrived { .. }))
+}
+
+/// True if a step waits for the arrival of such a message.
+fn waits_for(step: &StoryStep, packet: &Packet) -> bool {
+    let Some(StoryEvent::Arrived { kind, from, to }) = step.on else {
+        return false;
+    };
+    let endpoint = |party| match party {
+        Party::Client => Endpoint::Client(PERSON),
+        Party::Replica(id) => Endpoint::Replica(id),
+    };
+    let is_an_end = |id| [packet.from, packet.to].contains(&Endpoint::Replica(id));
+    kind == packet.body.kind()
+        && from.is_none_or(|from| endpoint(from) == packet.from)
+        && to.is_none_or(|to| endpoint(to) == packet.to)
+        && step.replica.is_none_or(is_an_end)
 }
 
 /// Returns the kind of a trace event, or `None` if a narration step cannot wait for that kind.

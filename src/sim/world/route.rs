@@ -101,9 +101,7 @@ impl World {
 
     /// Passes a message to a running replica's server.
     fn receive(&mut self, to: ReplicaId, packet: Packet) {
-        if let Some(tracer) = &mut self.observers.tracer {
-            tracer.on_received(&packet);
-        }
+        self.observers.on_received(&packet);
         let input = match packet.body {
             Body::Raft(message) => ServerInput::Receive(packet.id, message),
             Body::Request { command, reads } => ServerInput::Request(Request { command, reads }),
@@ -116,9 +114,7 @@ impl World {
         let Endpoint::Replica(from) = packet.from else {
             return;
         };
-        if let Some(tracer) = &mut self.observers.tracer {
-            tracer.on_received(&packet);
-        }
+        self.observers.on_received(&packet);
         let is_answer = matches!(packet.body, Body::Answer { .. });
         self.step_clients(ClientInput::Receive {
             client,

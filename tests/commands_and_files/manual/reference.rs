@@ -8,6 +8,7 @@ use std::fs;
 use raftarium::flaw::Flaw;
 use raftarium::sim::property::WATCHED;
 use raftarium::sim::scenario::{Scenario, ScenarioError, from_json, shipped, validate_action};
+use raftarium::sim::view::MessageKind;
 use raftarium::sim::{Goal, World};
 use serde_json::Value;
 
@@ -112,6 +113,21 @@ fn the_reference_says_what_the_code_says() {
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert_pinned(PAGE, &(renewed + SCENARIOS_HEAD + &other_scenarios()));
+}
+
+#[test]
+fn the_reference_lists_every_kind_of_message() {
+    let page = fs::read_to_string(root().join(PAGE)).expect("the page is there");
+    let (_, rest) = page
+        .split_once("| kinds of messages |")
+        .expect("it has the table");
+    let (table, _) = rest.split_once("\n\n").expect("the table ends");
+    let listed: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
+    assert_eq!(listed.len(), MessageKind::ALL.len());
+    for kind in MessageKind::ALL {
+        let name = serde_json::to_value(kind).expect("it is data");
+        assert!(listed.iter().any(|listed| name == *listed), "{name}");
+    }
 }
 
 /// Returns a row for each scenario without a flaw that the gallery lacks, with its label in the menu.

@@ -48,6 +48,7 @@ use raftarium::document::Document;
 use raftarium::lesson::{Lesson, Step, Task};
 use raftarium::sim::action::Action;
 use raftarium::sim::scenario::{Shipped, demonstrations};
+use raftarium::sim::view::MessageKind;
 use raftarium::sim::{Goal, GoalView, Moment, SeekRequest, SeekTo, Timeline, World, scenario};
 use serde_json::Value;
 
@@ -479,6 +480,11 @@ fn files_are_as_the_schemas_say() {
     let all = lesson["$defs"].as_object_mut().expect("it has some");
     all.extend(names);
     schema::check(&lesson, &lesson, &read(MAJORITY));
+    for kind in MessageKind::ALL {
+        let mut waiting = read(MAJORITY);
+        waiting["steps"][0]["on"] = serde_json::json!({"arrived": {"kind": kind, "from": 1}});
+        schema::check(&lesson, &lesson, &waiting);
+    }
     for (_, text) in files("course") {
         let parts = read(&text)["parts"].take();
         let lessons = parts.as_array().expect("it is a list").iter();
@@ -491,6 +497,7 @@ fn files_are_as_the_schemas_say() {
         r#"{"leader": 1, "running": 2}"#,
         r#"{"replica": 1, "on": 2}"#,
         r#"{"did": "pray"}"#,
+        r#"{"event": {"arrived": {"kind": "heartbeat"}}}"#,
         r#"{"hold": {"leader": 1}}"#,
     ] {
         assert!(schema::fits(&goal, &goal, &read(wrong)).is_err(), "{wrong}");

@@ -1,9 +1,10 @@
 //! Checks that the picture of each step can show its text: the step names things that exist at its moment, the text is
 //! short, and the cluster is small.
 
-use raftarium::lesson::{Lesson, Pane, Party, Step, Subject, Task};
+use raftarium::lesson::{Lesson, Pane, Step, Subject, Task};
 use raftarium::raft::kv::ClientId;
 use raftarium::sim::action::Action;
+use raftarium::sim::scenario::Party;
 use raftarium::sim::view::Endpoint;
 use raftarium::sim::view::trace::TraceEvent;
 use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};

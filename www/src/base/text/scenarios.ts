@@ -10,7 +10,10 @@ interface Topic {
 
 /** The figures of the manual's gallery, in the order of a chapter on Raft. */
 const mainTopics = (): readonly Topic[] => [
-  { title: words.leader_election, names: ["election", "two-candidates", "tied-vote"] },
+  {
+    title: words.leader_election,
+    names: ["election", "heartbeats", "two-candidates", "tied-vote"],
+  },
   {
     title: words.log_replication,
     names: ["replicated-put", "quorum", "lost-append", "log-repair", "batching"],

@@ -185,7 +185,7 @@ export class Draft {
     const changeUs = this.#changeUs;
     const free = new Set(this.#suggested.filter(({ at_us }) => at_us < changeUs));
     return steps.map((given, index) => {
-      const { step, endUs, restUs } = given;
+      const { step, endUs, restUs, arrival } = given;
       const previousUs = steps[index - 1]?.endUs ?? 0;
       const beginUs = Math.max(previousUs, step.from_us ?? 0);
       const isEnd = ({ key }: Caption) => key.startsWith(END);
@@ -203,6 +203,7 @@ export class Draft {
         at_us,
         ...((lesson || isNarrated) && { given }),
         ...(restUs !== undefined && { restUs }),
+        ...(arrival && { arrival }),
         ...(step.from_us !== undefined && { from_us: step.from_us }),
         text: step.say ?? "",
         isRemoved: false,

@@ -79,10 +79,13 @@ export function givenByScenario(
       // A late first caption passes an opening that is not the figure's topic.
       const skip = index === 0 && endUs > 0 ? { from_us: endUs } : {};
       const step = { say: translated(say), ...skip };
+      const event = { ...(on && { on }), ...(replica && { replica }) };
       if (isNarrated) {
         // Several events may share the microsecond. The time keeps the step in place if an earlier one is removed.
-        const event = { ...(on && { on }), ...(replica && { replica }) };
         return { step: { ...step, at_us: endUs, ...event, show: USUAL_PANES }, endUs };
+      }
+      if (typeof on === "object") {
+        return { step, endUs, restUs: endUs, arrival: event };
       }
       const limitUs = Math.min(
         timesUs[index + 1] ?? endUs + LAST_CAPTION_US,

@@ -25,7 +25,11 @@ export interface GivenStep {
   readonly endUs: number;
   /** A scenario's caption only appears at `endUs`, and rests on the picture of this moment. */
   readonly restUs?: number;
+  readonly arrival?: Arrival;
 }
+
+/** The arrival for which a scenario's caption waits. Its step keeps it, because the picture then shows the message. */
+type Arrival = Pick<Step, "on" | "replica">;
 
 export interface Caption {
   /** Identifies the moment, also after the run has gone on. */
@@ -39,6 +43,7 @@ export interface Caption {
   readonly changesUs?: readonly number[];
   /** The moment at which the step of a scenario's caption ends, in place of those consequences. */
   readonly restUs?: number;
+  readonly arrival?: Arrival;
   readonly given?: GivenStep;
 }
 
@@ -135,7 +140,8 @@ export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "
     const isPasted = (other: Caption) => other.given;
     const neighbour = captions.slice(0, index).findLast(isPasted) ?? captions.find(isPasted);
     const usual: Step = { show: USUAL_PANES, ...(layout !== "ring" && { layout }) };
-    return { say, ...skip, at_us, ...lookOf(neighbour?.given?.step ?? usual) };
+    const event = at_us === restUs && caption.arrival;
+    return { say, ...skip, at_us, ...event, ...lookOf(neighbour?.given?.step ?? usual) };
   });
 }
 

@@ -52,7 +52,8 @@ export class StepChecks {
     if (at > knownSteps) {
       return say(words.step_after_missing, { step, missing: knownSteps + 1 });
     }
-    const { on: event, replica } = narration[at] ?? {};
+    const { on, replica } = narration[at] ?? {};
+    const event = typeof on === "object" ? JSON.stringify(on) : on;
     const limit = STEP_US_MAX / 1e6;
     if (event === undefined) {
       return say(words.step_too_late, { step, limit });

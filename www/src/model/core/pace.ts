@@ -2,7 +2,7 @@
  * Owns the pace: whether virtual time runs, and how fast. The frame loop asks only this module.
  * To slow down for a new reason, write a `Flow`, and pass it to `Pace.add` while the reason lasts.
  */
-import type { Notice } from "../../../pkg/raftarium.js";
+import type { Notice, Simulation } from "../../../pkg/raftarium.js";
 import { isAlarming } from "../../base/text/events/notices.js";
 import type { Uses } from "./modules.js";
 import type { Frame } from "./session.js";
@@ -20,6 +20,8 @@ export interface Flow {
   observe?(frame: Frame, notices: readonly Notice[]): void;
   /** True if the frame should end at the moment of this notice. That is exact only in slow motion. */
   stopsAt?(notice: Notice): boolean;
+  /** The same for an event without a notice, which has just occurred in this world. */
+  stopsIn?(world: Simulation): boolean;
   /** The number of events at which a frame in slow motion must end, even if more are due at that moment. */
   readonly eventsMax?: number;
   /** The virtual time that the current frame should reach, if that is later than the speed allows. */
@@ -274,6 +276,10 @@ export class Pace {
 
   stopsAt(notice: Notice): boolean {
     return [...this.#flows].some((flow) => flow.stopsAt?.(notice));
+  }
+
+  stopsIn(world: Simulation): boolean {
+    return [...this.#flows].some((flow) => flow.stopsIn?.(world));
   }
 
   observe(frame: Frame, notices: readonly Notice[]): void {

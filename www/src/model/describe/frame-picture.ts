@@ -45,6 +45,7 @@ export function framePicture(
 ): { scene: Scene; look: Look } {
   const { view } = frame;
   const { inspected, playing, selected, aliases } = state;
+  const captionNumber = state.line?.captionNumber;
   const isFast = playing && !reducedMotion && (!isFollowable(tempo) || Boolean(narrator?.isFast));
   const scene = sceneOf(frame, run.details, {
     parts,
@@ -58,6 +59,7 @@ export function framePicture(
     marksLogs: !filter && !isFast,
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
+    step: state.guide?.at ?? (captionNumber === undefined ? undefined : captionNumber - 1),
     ...filter,
   });
   const regions = parts?.layout === "regions" ? regionsOf(run, view, regionNames) : undefined;

@@ -41,6 +41,8 @@ export interface SceneFilter {
   readonly personName?: string;
   /** The messages that stay in the scene for a while after they are lost. */
   readonly spotlight?: Spotlight;
+  /** The step of the narration that is shown. The messages for which steps wait get words. */
+  readonly step?: number | undefined;
   /** `ending` is the notice with which the client's latest request ended. */
   showsClient?(client: ClientView, ending: Notice | undefined): boolean;
   showsMessage?(message: InFlight): boolean;

@@ -1,12 +1,14 @@
 /** Makes the messages of a simulated scene, with their progress and their words. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
 import { type MessageDetail, MessageField, type View } from "../../../pkg/raftarium.js";
-import { figureWords, lostWords } from "../../base/text/message-words.js";
+import { figureWords, fullWords, lostWords } from "../../base/text/message-words.js";
 import { IS_REPLY } from "../../base/text/messages.js";
+import { say } from "../../base/text/say.js";
 import { countMessages, type InFlight, readMessages } from "../../base/wasm/in-flight.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import type { Message } from "../../picture/scene/scene.js";
 import type { Loss } from "../../picture/scene/spotlight.js";
+import { asInFlight, messagesUnder } from "../core/narrator/story-messages.js";
 import type { Frame } from "../core/session.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 import { type SceneOptions, termShown } from "./options.js";
@@ -21,33 +23,24 @@ const FADES_FROM = 0.6;
 export function messagesOf(
   frame: Frame,
   details: DetailCache,
-  { isFast, hidesTerms, spotlight, showsMessage, wordsOf }: SceneOptions,
+  { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step }: SceneOptions,
 ): Message[] {
   const { view, messages: rows, nowUs } = frame;
   const isWorded =
     !isFast && view.replicas.length <= LINKED_MAX && (wordsOf || countMessages(rows) <= WORDED_MAX);
+  const awaited = step === undefined ? [] : messagesUnder(step, details.storyMessages(view));
   const messages: Message[] = [];
   for (const [row, message] of readMessages(rows, SHOWN_MAX).entries()) {
     if (showsMessage && !showsMessage(message)) {
       continue;
     }
-    const { id, from, to, kind, term } = message;
-    const { share, opacity } = progressOf(rows, row, nowUs);
-    const bare = {
-      id,
-      from,
-      to,
-      kind,
-      term: termShown(term, hidesTerms),
-      share,
-      opacity,
-      isReply: IS_REPLY[kind],
-      isHeld: message.held,
-      isDuplicate: message.duplicate,
-      label: kind === "heartbeat" ? [] : undefined,
-    };
+    const { id, to, kind } = message;
+    const bare = { ...bareMessage(message, hidesTerms), ...progressOf(rows, row, nowUs) };
+    const own = awaited.find((it) => it.message.view.id === id)?.message;
     const detail = isWorded && (wordsOf || kind !== "heartbeat") ? details.message(id) : undefined;
-    if (!detail) {
+    if (own && !wordsOf && !isFast) {
+      messages.push({ ...bare, label: awaitedWords(own, view) });
+    } else if (!detail) {
       messages.push(bare);
     } else if (wordsOf) {
       messages.push({ ...bare, ...wordsOf(detail) });
@@ -60,7 +53,43 @@ export function messagesOf(
     }
   }
   const losses = spotlight?.losses(frame.recent, messages, nowUs) ?? [];
-  return [...losses.map(lostMessage), ...messages];
+  const arrived = awaited
+    .filter(({ has_arrived }) => has_arrived)
+    .map((it) => ({
+      ...bareMessage(asInFlight(it), hidesTerms),
+      share: 1,
+      hasArrived: true,
+      label: awaitedWords(it.message, view),
+    }));
+  return [...losses.map(lostMessage), ...arrived, ...messages];
+}
+
+function bareMessage(
+  { id, from, to, kind, term, held, duplicate }: Omit<InFlight, "entries">,
+  hidesTerms: boolean | undefined,
+) {
+  return {
+    id,
+    from,
+    to,
+    kind,
+    term: termShown(term, hidesTerms),
+    isReply: IS_REPLY[kind],
+    isHeld: held,
+    isDuplicate: duplicate,
+    label: kind === "heartbeat" ? [] : undefined,
+  };
+}
+
+/** Returns the label of a message for which a step waits. Even a heartbeat and its reply get one. */
+function awaitedWords(detail: MessageDetail, view: View): readonly string[] {
+  const { kind, term } = detail.view;
+  if (kind === "heartbeat") {
+    return [say(speech.i_lead_term, { term })];
+  }
+  return kind === "append_accepted" || kind === "client_redirect"
+    ? fullWords(detail, view, { logs: true, terms: true, cells: [] }).lines
+    : figureWords(detail, view).lines;
 }
 
 export function lostMessage({ atUs: _, ...loss }: Loss): Message {

@@ -46,7 +46,7 @@ export function hit(drawing: Drawing, x: number, y: number): Subject | undefined
     return seat && { kind, id: seats.indexOf(seat) + 1 };
   };
   const message = nearest(
-    plates.filter(({ message }) => !message.isLost),
+    plates.filter(({ message }) => !message.isLost && !message.hasArrived),
     MESSAGE_REACH,
     gapTo,
   )?.message;

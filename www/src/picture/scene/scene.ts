@@ -242,6 +242,8 @@ export interface Message extends Link {
   readonly isDuplicate?: boolean | undefined;
   /** True if the message was lost at `share`, and is still shown because a text is about it. */
   readonly isLost?: boolean | undefined;
+  /** True if the message has just arrived, and is still shown because a text is about it. */
+  readonly hasArrived?: boolean | undefined;
   /** True if the message is still in flight, but is drawn as lost, because it will not arrive. */
   readonly isDoomed?: boolean | undefined;
 }

@@ -1,5 +1,5 @@
 /** Reports the steps of a scenario's narration as the run reaches them, so that each gets its reading time. */
-import type { Notice, StoryStep } from "../../../../pkg/raftarium.js";
+import type { Notice, Simulation, StoryMessage, StoryStep } from "../../../../pkg/raftarium.js";
 import type { RunningWorld } from "../world/running-world.js";
 import {
   type Caption,
@@ -11,6 +11,7 @@ import {
 } from "./facts.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import { captionParts } from "./sentences.js";
+import { asInFlight } from "./story-messages.js";
 
 /** A caption that does not fit is divided into parts of at most one of these numbers of words. */
 const PART_WORDS = [36, 27, 18];
@@ -26,6 +27,7 @@ export class CaptionReporter implements Reporter {
   readonly #fits: (text: string) => boolean;
   #next = 0;
   #due: Caption[] = [];
+  #awaitedIds: readonly number[] = [];
 
   constructor(steps: readonly StoryStep[], run: RunningWorld, fits: (text: string) => boolean) {
     this.steps = steps;
@@ -47,7 +49,14 @@ export class CaptionReporter implements Reporter {
   /** True if the next step may begin with this notice. */
   awaits({ what }: Notice): boolean {
     const kind = this.steps[this.#next]?.on;
-    return kind !== undefined && kind in what;
+    return typeof kind === "string" && kind in what;
+  }
+
+  /** True if a message for which the next step waits has left or has arrived since the last report. */
+  hasNewMessage(world: Simulation): boolean {
+    const isNew = ({ step, has_arrived, message }: StoryMessage) =>
+      has_arrived ? step >= this.#next : !this.#awaitedIds.includes(message.view.id);
+    return typeof this.steps[this.#next]?.on === "object" && world.storyMessages().some(isNew);
   }
 
   report(change: Change): Caption[] {
@@ -57,8 +66,13 @@ export class CaptionReporter implements Reporter {
       this.endUs = lastCaptionExpiresUs(this.steps, this.#run);
     }
     this.isOver = view.now_us >= this.endUs;
-    this.stopsUs = [...timeoutsUs(view), this.steps[this.#next]?.at_us ?? this.endUs];
-    this.followedMessages = decisiveMessages(change);
+    const messages = world.storyMessages();
+    // A message is in the picture only at the time of its arrival, so its caption ends there.
+    const arrivalUs = messages.some(({ has_arrived }) => has_arrived) ? [view.now_us + 1] : [];
+    const nextUs = this.steps[this.#next]?.at_us ?? this.endUs;
+    this.stopsUs = [...timeoutsUs(view), nextUs, ...arrivalUs];
+    this.#awaitedIds = messages.map(({ message }) => message.view.id);
+    this.followedMessages = [...decisiveMessages(change), ...messages.map(asInFlight)];
     return this.#due.splice(0);
   }
 

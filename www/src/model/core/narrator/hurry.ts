@@ -1,5 +1,5 @@
 /** Plans the way to a later caption or action, so that a reader need not sit through its author's pauses. */
-import type { Notice } from "../../../../pkg/raftarium.js";
+import type { Notice, Simulation } from "../../../../pkg/raftarium.js";
 import { isFollowable, readingSpeedup } from "../speed.js";
 import type { Goal } from "./plot.js";
 
@@ -38,7 +38,16 @@ export class Hurry {
   /** True if the goal may be reached with this notice. */
   awaits({ what }: Notice): boolean {
     const event = this.#goal?.event;
-    return event !== undefined && event in what;
+    return typeof event === "string" && event in what;
+  }
+
+  /** True if the goal is the arrival of a message, and has been reached. */
+  hasArrivedIn(world: Simulation): boolean {
+    const { event, captions } = this.#goal ?? {};
+    return (
+      typeof event === "object" &&
+      world.storyMessages().some((it) => it.has_arrived && it.step === captions)
+    );
   }
 
   /** Plans a frame that begins at `us`. */

@@ -1,5 +1,5 @@
 /** The flow after the reader's “Skip”. Time waits for no sentence and no message, but still hurries. */
-import type { Notice } from "../../../../pkg/raftarium.js";
+import type { Notice, Simulation } from "../../../../pkg/raftarium.js";
 import { isAlarming, isMilestone } from "../../../base/text/events/notices.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
@@ -34,6 +34,10 @@ export class Skipping implements Flow {
   stopsAt(notice: Notice): boolean {
     const { hurry } = this;
     return hurry.untilUs > 0 && (isMilestone(notice) || isAlarming(notice) || hurry.awaits(notice));
+  }
+
+  stopsIn(world: Simulation): boolean {
+    return this.hurry.untilUs > 0 && this.hurry.hasArrivedIn(world);
   }
 
   observe({ view }: Frame): void {

@@ -95,6 +95,10 @@ export class DetailCache {
     return this.#detail(`message ${id}`, id, (world) => world.message(id));
   }
 
+  storyMessages({ events, now_us }: View) {
+    return this.#detail("story", `${events} ${now_us}`, (world) => world.storyMessages());
+  }
+
   /** Returns the notice with which the user's latest request ended, unless another one is under way. */
   ending({ clients, counters }: View) {
     const { current, believed_leader: leader } = clients[PERSON - 1] ?? {};
