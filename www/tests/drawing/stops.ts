@@ -68,11 +68,12 @@ export function stopsOf(
   lab: Laboratory,
   source: Parameters<Laboratory["open"]>[0],
   parts: StageParts = ARRANGEMENTS.ring,
+  speed = FIRST_SPEED,
 ): Stop[] {
   const { controller } = lab;
   const overwrites = new Overwrites();
   controller.narrator.room = { line: "reserved", ends: true };
-  controller.pace.speed = FIRST_SPEED;
+  controller.pace.speed = speed;
   lab.open(source);
   const stops: Stop[] = [];
   while (!controller.state.hasEnded && stops.length < STOPS_MAX) {

@@ -3,11 +3,14 @@ import words from "../../../../../src/text/en/status.json" with { type: "json" }
 import type { When } from "../events.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
+import { captionsAt } from "../time/captions.js";
 import { lastChange } from "../time/last-change.js";
 import type { RunningWorld } from "../world/running-world.js";
 import type { NarratorFlow } from "./flow.js";
 import type { Topics } from "./notes.js";
 import { isAfter, type Slide, slideBefore } from "./told.js";
+
+const START: When = { events: 0, at_us: 0 };
 
 /** A moment, and the sentence that belongs to it, unless nothing was narrated there. */
 interface Place {
@@ -71,7 +74,7 @@ export class Review {
     if (previous && changed <= toldEvents) {
       this.#show({ moment: previous.moment, slide: previous });
     } else {
-      const to = changed > 0 ? { events: changed } : { moment: { events: 0, at_us: 0 } };
+      const to = this.#isInOpening(changed) ? { moment: START } : { events: changed };
       this.#uses.time.seek({ to }, { atOnce: true });
       this.#place = { moment: run.now };
     }
@@ -99,6 +102,17 @@ export class Review {
     }
     this.#restoreTopics();
     return this.#flow;
+  }
+
+  /** True if an event precedes all that is narrated. A figure's author has passed over the run before its first caption. */
+  #isInOpening(events: number): boolean {
+    const [caption] = captionsAt(this.#uses.store.state, events);
+    if (!caption) {
+      return events === 0;
+    }
+    const [first] = this.#run.call("story");
+    // A timed caption appears only after the event that its moment counts.
+    return !first || events < first.events + (caption.on ? 0 : 1);
   }
 
   #isAt(moment: When): boolean {
