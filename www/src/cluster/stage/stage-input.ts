@@ -4,6 +4,7 @@ import { commandOf } from "../../model/core/commands.js";
 import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Stage } from "../../picture/paint/stage.js";
 import { type Subject, sameSubject } from "../../picture/scene/subject.js";
+import { usesPointer } from "../ui/focus.js";
 import { hasModifier, PANELS_KEY, shortcutKey, switchFocus } from "../ui/keys.js";
 import { LogDrag } from "./log-drag.js";
 import { LongPress } from "./long-press.js";
@@ -35,7 +36,7 @@ export class StageInput {
   get isFocusVisible(): boolean {
     const twin =
       this.#host.pointed && this.#host.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
-    return Boolean(twin?.querySelector(":focus-visible"));
+    return !usesPointer() && Boolean(twin?.querySelector(":focus-visible"));
   }
 
   /** Repeats the hit test, because messages move under a stationary pointer. */

@@ -49,6 +49,11 @@ export function catchLostFocus(): void {
 /** The elements under the latest press of a pointer, unless a key has been pressed since. */
 let pressed: WeakSet<EventTarget> | undefined;
 
+/** True if the latest input came from a pointer. A focus that a script has set may match `:focus-visible` even then. */
+export function usesPointer(): boolean {
+  return pressed !== undefined;
+}
+
 function notePress(event: Event): void {
   pressed = event.type === "pointerdown" ? new WeakSet(event.composedPath()) : undefined;
 }
