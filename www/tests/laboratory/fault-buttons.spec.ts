@@ -91,9 +91,7 @@ test("of two leaders, a double click or a held key crashes only the newer one", 
   expect(await crashedIn(cluster)).toHaveLength(1);
 });
 
-test("during a replay the buttons act on the present, and a stopped run disables them", async ({
-  sharedPage: page,
-}) => {
+test("a replay and a stopped run disable the buttons", async ({ sharedPage: page }) => {
   const cluster = await openAsVisitor(page);
   const { all, crash } = buttonsOf(cluster);
   await goTo(cluster, 500_000);
@@ -104,6 +102,10 @@ test("during a replay the buttons act on the present, and a stopped run disables
   const { leader } = await view(cluster);
   await cluster.locator("button.replay").click();
   await expect(cluster.locator("raft-now")).toContainText("Replay");
+  // The picture shows R2 as the leader, which has crashed since.
+  await expect(all.and(cluster.locator("[aria-disabled=true]"))).toHaveCount(4);
+  await expect(all.filter({ hasText: /R\d/ })).toHaveCount(0);
+  await cluster.getByRole("button", { name: "Skip" }).click();
   await crash.click();
   expect(await crashedIn(cluster)).toEqual([2, leader].sort());
 

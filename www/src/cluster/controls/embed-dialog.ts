@@ -60,6 +60,7 @@ export class RaftEmbedDialog extends Part {
     const { controller } = this;
     // The dialog's picture and its “this moment” must be those on screen.
     controller.poster.enter();
+    controller.narrator.on("replayed");
     if (!controller.time.finishSeek()) {
       return;
     }

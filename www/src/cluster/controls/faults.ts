@@ -10,6 +10,7 @@ import { replicaActions } from "../../base/text/action-menus.js";
 import { replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
+import { showsReplay } from "../../model/core/shown.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 
@@ -23,7 +24,7 @@ interface Choice {
 }
 
 export class RaftFaults extends Part {
-  static override readonly draws = ["run", "frame", "seeking"] as const;
+  static override readonly draws = ["run", "frame", "seeking", "shown"] as const;
 
   static override styles = [
     shared,
@@ -63,7 +64,9 @@ export class RaftFaults extends Part {
   ];
 
   override render() {
-    const view = this.controller.state.frame?.view;
+    const { state } = this.controller;
+    // The buttons act on the present, whose leader a replay may not show.
+    const view = showsReplay(state) ? undefined : state.frame?.view;
     // The repair is offered for one replica at a time. A corrupt disk can't be restarted.
     const crashed = view?.replicas.find(({ status, corrupt }) => status === "crashed" && !corrupt);
     return html`<div role="group" aria-label=${words.faults} @keydown=${ignoreRepeat}>

@@ -47,6 +47,11 @@ export class Display {
   }
 }
 
+/** True while the picture shows a replay, and not the run on which the controls act. */
+export function showsReplay({ shown, showsPoster }: State): boolean {
+  return shown.isCopy && !showsPoster;
+}
+
 /** Returns the frame for the clock and the timeline. Under a poster, they show where “Play” will begin. */
 export function clockFrame(state: State, shown = state.shown): Frame | undefined {
   return state.showsPoster ? state.frame : shown.frame;
