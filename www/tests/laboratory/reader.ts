@@ -158,12 +158,16 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     const first = Array.from({ length: index }, (_, before) => before + 1).find((it) =>
       same(world.entry(leader, it)?.command, entry?.command),
     );
-    const commits = ["commit", "inherited", "repeat"].includes(kind);
+    const commits = ["commit", "inherited", "repeat", "overwrites"].includes(kind);
     return (
       same(entry?.command?.operation, fact.operation) &&
       commits === at(leader).commit_index >= index &&
       (!commits || holders(leader, index).length >= majority) &&
       (kind !== "queued" || holders(leader, index).length === 1) &&
+      (!("newer" in fact) ||
+        same(world.entry(leader, fact.newer.index)?.command?.operation, {
+          put: { key: fact.newer.key, value: fact.newer.value },
+        })) &&
       (kind !== "inherited" || entry?.term !== at(leader).term) &&
       ("first" in fact ? fact.first === first && first < index : !commits || first === index) &&
       (!("tallies" in fact) ||

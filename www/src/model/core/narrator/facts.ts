@@ -55,6 +55,13 @@ export type RequestStep =
   | { kind: "inherited"; leader: number; index: number }
   /** A leader sends the entry that was `queued` behind earlier ones. */
   | { kind: "dequeued"; leader: number; index: number }
+  /** A put's first entry was not committed, and its retry now replaces a value that was written in between. */
+  | {
+      kind: "overwrites";
+      leader: number;
+      index: number;
+      newer: { index: number; key: string; value: string };
+    }
   | { kind: "entry_again" | "repeat"; leader: number; index: number; first: number };
 
 export type RequestFact = RequestStep & { readonly operation: Operation };

@@ -15,7 +15,7 @@ import type { Tally } from "../../../picture/scene/scene.js";
 import { leadersIn, type MessageInFlight } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
-const ENTRIES_BACK = 64;
+export const ENTRIES_BACK = 64;
 
 /** A request's entry in the log of a leader. */
 export interface Copies {
@@ -132,7 +132,8 @@ export class HopFinder {
 
   #atClient(view: View, flight: readonly MessageInFlight[]): Position | undefined {
     const { client, sequence } = this.#request;
-    if (clientIn(view, client)?.away) {
+    const { away, current } = clientIn(view, client) ?? {};
+    if (away) {
       return undefined;
     }
     // The newest message counts, because an older one may be a duplicate that lags behind.
@@ -145,7 +146,8 @@ export class HopFinder {
       if ("answer" in body && body.answer.sequence === sequence) {
         return { hop: { kind: "answer", replica: from }, followedMessages };
       }
-      if ("redirect" in body && body.redirect.sequence === sequence) {
+      // The client ignores a late redirect from a replica that it no longer waits for.
+      if ("redirect" in body && body.redirect.sequence === sequence && from === current?.asked) {
         return {
           hop: { kind: "redirect", replica: from, leader: body.redirect.leader },
           followedMessages,

@@ -75,6 +75,11 @@ export const KINDS: Table = {
   dequeued: { motion: "messages", course: "unusual", marks: entry },
   entry_again: { motion: "messages", course: "unusual", marks: twoEntries },
   repeat: { motion: "still", course: "unusual", marks: twoEntries },
+  overwrites: {
+    motion: "still",
+    course: "unusual",
+    marks: (it) => entries(it.leader, it.index, it.newer.index),
+  },
   inherited: { motion: "still", course: "unusual", marks: entry },
   lost: { motion: "still", course: "unusual", marks: both },
   lacks_copies: { motion: "still", course: "wait", marks: entry },

@@ -29,6 +29,8 @@ export class Repairs {
   readonly #conflicting = new Set<number>();
   /** The index up to which they must catch up. Under steady requests, no follower has the leader's newest entry. */
   #index = 0;
+  /** The time of the latest return. A cut has doomed the messages that were sent before it. */
+  #returnUs = 0;
 
   /** Starts to follow the replicas that an action has restarted or connected to the leader, and returns them. */
   noteReturns({ before, view }: Change, actions: readonly Action[]): number[] {
@@ -46,6 +48,7 @@ export class Repairs {
       this.#returned.set(replica.id, before.replicas[replica.id - 1] ?? replica);
     }
     this.#index = Math.max(...view.replicas.map(({ log }) => log.last_index));
+    this.#returnUs = reached.length > 0 ? view.now_us : this.#returnUs;
     return reached.map(({ id }) => id);
   }
 
@@ -93,8 +96,9 @@ export class Repairs {
     this.isUnderWay = true;
     // The messages of a deposed leader, and their rejections, repair nothing.
     this.followedMessages = flight.filter(
-      ({ from, to, kind, term, held }) =>
+      ({ from, to, kind, term, held, view: { sent_us, lost_us } }) =>
         !held &&
+        (lost_us === undefined || sent_us > this.#returnUs) &&
         term === leader.term &&
         awaited.some(({ id }) =>
           IS_REPLY[kind] ? from === id && to === leader.id : from === leader.id && to === id,

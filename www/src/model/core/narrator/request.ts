@@ -17,6 +17,7 @@ import {
 import { hasConsequences } from "./faults.js";
 import { type Copies, clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
 import { KINDS } from "./kinds.js";
+import { LateRetry } from "./late-retry.js";
 
 /** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
 const ATTEMPTS_MAX = { withLeader: 6, without: 1 };
@@ -32,6 +33,7 @@ export class RequestReporter implements Reporter {
   readonly #request: CommandView;
   readonly #timeoutUs: number;
   readonly #finder: HopFinder;
+  readonly #lateRetry: LateRetry;
   readonly #mentions = new Mentions();
   /** The index of the request's last committed entry, or 0. It is undefined before the first report. */
   #committed: number | undefined;
@@ -59,6 +61,7 @@ export class RequestReporter implements Reporter {
     this.#request = request;
     this.#timeoutUs = timeoutUs;
     this.#finder = new HopFinder(request);
+    this.#lateRetry = new LateRetry(request);
   }
 
   follows({ client, sequence }: CommandView): boolean {
@@ -74,6 +77,7 @@ export class RequestReporter implements Reporter {
       return [];
     }
     this.#noteAttempt(current, change);
+    this.#lateRetry.note(change);
     const { hop, followedMessages } = this.#finder.locate(world, view, flight);
     const decisions = this.#decisions(current, change);
     const orphans = hop ? [] : this.#orphans(change);
@@ -204,6 +208,7 @@ export class RequestReporter implements Reporter {
           first.term === replica.term || hasBug(view)
             ? { kind: "commit", ...copiesAt(world, replica, first.index) }
             : { kind: "inherited", leader, index: first.index },
+          ...this.#lateRetry.overwriteBy(world, leader, first),
         );
       }
       this.#first ??= first.index;

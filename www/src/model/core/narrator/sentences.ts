@@ -15,7 +15,7 @@ import {
   replicaNames,
 } from "../../../base/text/names.js";
 import { partsOf } from "../../../base/text/reading.js";
-import { joined, say, translated } from "../../../base/text/say.js";
+import { joined, say, sentenceCase, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
 import { isJoint, isMajority } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
@@ -26,7 +26,7 @@ const FAULTS_MAX = 3;
 
 export function factText(fact: Fact): string {
   if ("operation" in fact) {
-    return requestText(fact);
+    return sentenceCase(requestText(fact));
   }
   const replica = "replica" in fact ? replicaName(fact.replica) : "";
   const leader = "leader" in fact && fact.leader !== undefined ? replicaName(fact.leader) : "";
@@ -242,7 +242,7 @@ function requestText(hop: RequestFact): string {
       }
       return isGet
         ? say(words.entry_of_get, { leader, index: hop.index })
-        : say(words.entry, { leader, index: hop.index });
+        : say(words.entry, { leader, request, index: hop.index });
     case "replies":
       return say(words.replies, { leader, copies: copiesText(hop.tallies) });
     case "lacks_copies":
@@ -285,6 +285,13 @@ function requestText(hop: RequestFact): string {
     case "keeps_asking":
       return words.keeps_asking;
     case "queued":
+      return say(words.queued, { leader, request, index: hop.index });
+    case "overwrites":
+      return say(words.overwrites, {
+        index: hop.index,
+        key: datum(hop.newer.key),
+        value: datum(hop.newer.value),
+      });
     case "dequeued":
     case "inherited":
       return say(words[hop.kind], { leader, index: hop.index });
