@@ -127,6 +127,30 @@ test("a reworded gallery figure keeps its attributes, its poster and its stops, 
   }
 });
 
+test("a caption that waits for a message keeps that message in the guide", () => {
+  const { lesson } = new Author({ scenario: "heartbeats" });
+  const { timesUs } = presented("heartbeats");
+  const lab = new Laboratory();
+  const arrivals = lesson.steps.flatMap(({ on, at_us = 0 }) => {
+    lab.open(JSON.stringify(lesson), at_us);
+    const arrived = lab.simulation.storyMessages().filter(({ has_arrived }) => has_arrived);
+    return on ? [[at_us, arrived.length]] : [];
+  });
+  lab.controller.session.detach();
+  expect(arrivals).toEqual([
+    [timesUs[1], 2],
+    [timesUs[3], 2],
+    [timesUs[7], 1],
+  ]);
+});
+
+test("a removed poster leaves the tag", () => {
+  const author = new Author(PARTITION);
+  author.work.current.posterUs = "removed";
+  const { poster: _, scenario: __, ...others } = PARTITION;
+  expect(author.embeddings.fromStart().attributes).toEqual(others);
+});
+
 test("any other pasted figure gets its captions in the guide", () => {
   const { link } = new Author(PARTITION).embeddings.fromStart();
   for (const figure of [

@@ -90,13 +90,16 @@ export class Embeddings {
     const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
     this.picture = fallbackPicture(run, controller.state, exerciseTitle);
     this.takesPoster = exerciseTitle === undefined;
-    if (posterUs !== undefined) {
+    if (posterUs === "removed") {
+      this.#chosenPoster = {};
+    } else if (posterUs !== undefined) {
       // A poster that shows an action must also have reached that action's caption.
       const { interventions = [] } = this.#recording;
       const us = original?.isNarrated ? narratedUs(posterUs, interventions) : posterUs;
       this.#chosenPoster = { poster: String(us / 1e6) };
     }
-    this.posterUs = posterUs ?? posterUsIn(original?.attributes?.poster);
+    this.posterUs =
+      posterUs === "removed" ? undefined : (posterUs ?? posterUsIn(original?.attributes?.poster));
     if (this.posterUs !== undefined && this.takesPoster) {
       this.#poster = fallbackPoster(run, controller.state, this.posterUs);
     }
@@ -172,8 +175,10 @@ export class Embeddings {
     const given = original?.attributes;
     const wasInGuide = original?.isLesson && !original.isNarrated;
     const hasOwnPlayback = given !== undefined && wasInGuide === isInGuide;
+    const isPosterRemoved = this.#chosenPoster && this.posterUs === undefined;
     const kept = Object.entries(given ?? {}).filter(
-      ([name]) => hasOwnPlayback || !PLAYBACK.includes(name),
+      ([name]) =>
+        (hasOwnPlayback || !PLAYBACK.includes(name)) && !(name === "poster" && isPosterRemoved),
     );
     const attributes = { ...Object.fromEntries(kept), ...this.#chosenPoster };
     // The guide shows no diagrams, and each of its steps names its own layout.

@@ -172,16 +172,22 @@ class RaftEmbedding extends Part {
     if (!run || !project || !embeddings?.takesPoster || this.#work.kind === "moment") {
       return nothing;
     }
-    const choose = () => {
-      project.posterUs = run.now.at_us;
+    const choose = (poster: number | "removed") => {
+      project.posterUs = poster;
       this.#shown = undefined;
       redraw();
+    };
+    const remove = () => {
+      // This button is about to disappear.
+      this.renderRoot.querySelector<HTMLElement>(".poster button")?.focus();
+      choose("removed");
     };
     const { posterUs, reachesPoster } = embeddings;
     const note = reachesPoster ? words.poster_at : words.poster_too_late;
     return html`<div class="poster">
-      <button title=${words.poster_about} @click=${choose}>${say(words.as_poster, { time: seconds(run.now.at_us) })}</button>
+      <button title=${words.poster_about} @click=${() => choose(run.now.at_us)}>${say(words.as_poster, { time: seconds(run.now.at_us) })}</button>
       <span class="muted" aria-live="polite">${posterUs === undefined ? nothing : say(note, { time: seconds(posterUs) })}</span>
+      ${posterUs === undefined ? nothing : html`<button class="plain" @click=${remove}>${words.remove_poster}</button>`}
     </div>`;
   }
 

@@ -31,7 +31,7 @@ export interface Project {
   readonly original?: Original;
   draft?: Draft;
   /** The poster that the author has chosen in the dialog, which replaces a pasted one. */
-  posterUs?: number;
+  posterUs?: number | "removed";
 }
 
 const works = new WeakMap<Controller, Work>();
