@@ -128,9 +128,9 @@ test("a reworded gallery figure keeps its attributes, its poster and its stops, 
 });
 
 test("a caption that waits for a message keeps that message in the guide", () => {
-  const { lesson } = new Author({ scenario: "heartbeats" });
+  const lab = new Author({ scenario: "heartbeats" });
+  const { lesson } = lab;
   const { timesUs } = presented("heartbeats");
-  const lab = new Laboratory();
   const arrivals = lesson.steps.flatMap(({ on, at_us = 0 }) => {
     lab.open(JSON.stringify(lesson), at_us);
     const arrived = lab.simulation.storyMessages().filter(({ has_arrived }) => has_arrived);
