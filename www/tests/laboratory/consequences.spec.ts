@@ -245,7 +245,7 @@ test("a put in a minority is saved by its retry, and healing replaces its first 
     `request entry replies lacks_copies ${ELECTION} outdated_leader retry entry replies commit answer commit_spreads no_op`,
   );
   expect(after(lab, { heal_all: {} }, "caught_up")).toBe(
-    "fault conflict conflict sends deposed caught_up",
+    "fault conflict conflict deposed sends caught_up",
   );
   expect(textIn(lab.render(RaftNarrationPanel))).toContain(
     "R2's entry 2, an uncommitted attempt to put x = 1",
