@@ -23,7 +23,7 @@ const NOTE_MISPLACED_LIMIT: &str =
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Verdict {
-    /// The record of the run. The run has passed unless this contains a failure.
+    /// The record of the run. The run has passed unless it has a failure or is undecided.
     pub run: Run,
     /// The run's figures and grades, or `None` if a failure cut it short. Elections are not counted.
     pub outcome: Option<Outcome>,
@@ -50,7 +50,13 @@ impl Simulator {
         if run.failure.is_none()
             && let Some(message) = self.too_early_for_the_course(&run)
         {
-            run.failure = Some(self.early_message(&run, message));
+            if run.clock == Clock::Virtual {
+                run.failure = Some(self.early_message(&run, message));
+            } else {
+                let message = &run.messages[message];
+                let [from, to] = [message.from, message.to].map(|node| self.ids[node].clone());
+                run.leave_undecided(Doubt::BeforeHello { from, to });
+            }
         } else if !self.before_hello.is_empty() {
             run.note(NOTE_BEFORE_HELLO);
         }
@@ -78,10 +84,6 @@ impl Simulator {
 
     /// Returns the first message that would precede its receiver's `hello` in the course too.
     fn too_early_for_the_course(&self, run: &Run) -> Option<usize> {
-        // In real time, a busy machine may have started the receiver late.
-        if run.clock != Clock::Virtual {
-            return None;
-        }
         // The course starts the replicas in the order of their ids, and virtual time in a random order.
         self.before_hello.iter().copied().find(|&index| {
             let message = &run.messages[index];

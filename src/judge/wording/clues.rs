@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::values::optional;
-use super::{Audience, Setup};
-use crate::data::failure::{Clue, Doubt, Limit, Load, LogEnd, Undecided};
+use super::{Audience, Setup, advice};
+use crate::data::failure::{Cause, Clue, Doubt, Limit, Load, LogEnd, Undecided};
 use crate::seconds;
 
 pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
@@ -94,6 +94,11 @@ impl fmt::Display for Undecided<'_> {
                 "{node} was stuck{}, so virtual time could not go on. Look for an endless loop, \
                  or a wait for a lock",
                 optional(" at ", line.as_ref())
+            ),
+            Doubt::BeforeHello { from, to } => format!(
+                "{from} sent a message to {to}, which had not said `hello` yet. The course's \
+                 simulator fails such a run, but a busy machine may have started {to} late. {}",
+                advice::general(Cause::SendsBeforeHello).trim_end_matches('.')
             ),
             Doubt::SharedFiles => "the replicas keep files in the working directory, and the runs \
                                    could not be kept apart"

@@ -194,6 +194,23 @@ while True:
 
         #[test]
         #[ignore = "needs Python and real time"]
+        fn a_message_before_a_hello_leaves_the_file_undecided() {
+            let early = r#"import time
+if me != "0000": time.sleep(2)
+send("FFFF", "hello")
+if me == "0000": send("FFFF", "vote")"#;
+            let script = STARTER.replace(r#"send("FFFF", "hello")"#, early);
+            let file = json!({ "lifetime": 5, "replicas": 3, "requests": 0, "start_wait": 0, "end_wait": 0 });
+            let said = said(
+                judge("early", &[("one", file)])
+                    .args(["--wait", "60", "--", "python3", "-c", &script]),
+                3,
+            );
+            has(&said, &["is undecided", "Send `hello` first"]);
+        }
+
+        #[test]
+        #[ignore = "needs Python and real time"]
         fn a_flood_ends_as_a_packet_storm() {
             let said = starter(
                 "flood",

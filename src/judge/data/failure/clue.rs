@@ -146,6 +146,13 @@ pub enum Doubt {
         /// The place in the program, as `FILE:LINE`.
         line: Option<String>,
     },
+    /// A replica of the networks course sent a message to one that had not said `hello`, in real time.
+    BeforeHello {
+        /// The sender's id.
+        from: String,
+        /// The receiver's id.
+        to: String,
+    },
     /// Files in the working directory may have carried state from one run to another.
     SharedFiles,
     /// A solution of MIT's lab went on after a snapshot that only it can read.
