@@ -89,7 +89,7 @@ const TOPICS: &[Topic] = &[
              --time change one stage while you look for a bug, but a pass then does not count as a pass of the stage. \
              The parts A to D of MIT's lab 2 or 3 are the stages elections, repair, disk and snapshots.",
             "Exit status: 0 if every run passed; 1 if a run failed; 2 if the program cannot be started or no run was \
-             completed; 3 if a run is undecided or the judge was interrupted.",
+             completed; 3 if the verdict is undecided or the judge was interrupted.",
         ],
     },
     Topic {

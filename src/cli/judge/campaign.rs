@@ -79,6 +79,9 @@ pub(super) fn judge(options: &Options, stop: &Arc<AtomicBool>) -> Result<Judged,
     if let Some(shown) = &mut shown {
         shown.campaign = std::mem::take(&mut summary.campaign);
         shown.findings.clone_from(&summary.findings);
+        if let Some(reason) = &summary.why_undecided {
+            (shown.undecided, shown.why_undecided) = (true, Some(reason.clone()));
+        }
     }
     Ok(Judged { summary, shown })
 }
@@ -96,6 +99,9 @@ fn run(runner: &mut Runner) -> Result<Judged, CliError> {
     }
     if !runner.goes_on() {
         summary.interrupt();
+    }
+    if runner.options.has_default_demands() {
+        summary.doubt_replication();
     }
     if let Some((adapter, stage)) = runner.options.adapter.as_ref().zip(runner.options.stage)
         && summary.clean

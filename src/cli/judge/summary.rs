@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
 use raftarium::judge::Run;
-use raftarium::judge::evidence::{Evidence, Finding, Status};
+use raftarium::judge::evidence::{Absences, Evidence, Finding, Status};
 use raftarium::judge::failure::Doubt;
 use raftarium::judge::run::{FaultKind, Outcome, Tried};
 use raftarium::judge::stages::Cost;
@@ -38,6 +38,11 @@ pub(super) struct Summary {
     /// The undecided seeds, by the kind of their reason.
     #[serde(skip)]
     doubts: Vec<(Option<Discriminant<Doubt>>, BTreeSet<u64>)>,
+    /// The reason why the runs together are undecided, although each has passed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) why_undecided: Option<String>,
+    #[serde(skip)]
+    absences: Absences,
     /// True if Ctrl-C or another signal ended the campaign.
     pub(super) interrupted: bool,
     /// The number of requests that succeeded.
@@ -144,6 +149,7 @@ impl Summary {
         run.evidence
             .iter()
             .for_each(|evidence| self.evidence.add(evidence));
+        self.absences.add(&run.absences);
         self.findings = if self.clean {
             self.evidence.findings()
         } else {
@@ -187,6 +193,17 @@ impl Summary {
         self.costs.clear();
     }
 
+    /// Makes a pass undecided if the cluster never served without one of its replicas.
+    pub(super) fn doubt_replication(&mut self) {
+        if self.clean
+            && let Some(doubt) = self.absences.doubt()
+        {
+            self.why_undecided = Some(format!("{doubt}. --require failover decides it"));
+            self.clean = false;
+            self.findings.clear();
+        }
+    }
+
     /// Prints the failures, the doubts and the findings, and last the verdict.
     pub(super) fn print(&self, text: &mut Text) {
         self.print_details(SCREEN_LINES, text);
@@ -219,6 +236,9 @@ impl Summary {
                 .first()
                 .map_or("", |seed| &self.undecided_because[seed]);
             end.wrap(2, &format!("{}: {reason}", end.paint(UNSURE, &heading)));
+        }
+        if let Some(reason) = &self.why_undecided {
+            end.wrap(2, &format!("{}: {reason}", end.paint(UNSURE, "undecided")));
         }
         if self.clean && self.has_runs() && self.evidence.stage.is_none() {
             end.wrap(
@@ -273,6 +293,7 @@ impl Summary {
         }];
         parts[0] += &findings::gaps(&self.findings);
         match undecided {
+            _ if self.why_undecided.is_some() => parts.push("the verdict is undecided".into()),
             1 if runs > 1 => parts.push("1 is undecided".into()),
             2.. => parts.push(format!("{undecided} are undecided")),
             _ => {}

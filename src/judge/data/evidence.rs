@@ -3,6 +3,8 @@
 //! A server without replication gives correct answers too. So a pass comes with a table: each [`Finding`] says whether
 //! the runs have shown an ability, and if they have not, how to test it.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::costs::{Cost, Measures};
@@ -59,6 +61,15 @@ pub struct Evidence {
     /// The measurements of a stage.
     #[serde(default, skip_serializing_if = "Measures::is_empty")]
     pub measures: Measures,
+}
+
+/// The replicas that were cut off, paused or killed in one or more passing runs, while a majority was not.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Absences {
+    /// The replicas that were out for long enough for an election.
+    pub(crate) long: BTreeSet<String>,
+    /// The replicas without which a write was served.
+    pub(crate) tolerated: BTreeSet<String>,
 }
 
 /// The amount of state that replicas have reported.
@@ -158,6 +169,31 @@ impl Evidence {
     /// Returns the costs that the runs of a stage have measured, each beside its target.
     pub fn costs(&self) -> Vec<Cost> {
         self.measures.costs()
+    }
+}
+
+impl Absences {
+    /// Adds the absences of another run.
+    pub fn add(&mut self, other: &Self) {
+        self.long.extend(other.long.iter().cloned());
+        self.tolerated.extend(other.tolerated.iter().cloned());
+    }
+
+    /// Returns the reason why the runs together are undecided, if a replica was out for long and no write was ever
+    /// served without it. The cluster may be a single server, but its elections may also just be slow.
+    pub fn doubt(&self) -> Option<String> {
+        let needed: Vec<&str> = self
+            .long
+            .difference(&self.tolerated)
+            .map(String::as_str)
+            .collect();
+        (!needed.is_empty()).then(|| {
+            format!(
+                "no write was ever served while {} was cut off, paused or down, so the cluster may \
+                 depend on one replica",
+                needed.join(" or ")
+            )
+        })
     }
 }
 

@@ -16,7 +16,7 @@ pub use super::events::{
     Clock, Entry, Fault, FaultKind, ImpliedState, Line, LogChange, Lost, Message, Operation,
     Outcome, Role, State, Step, Unanswered,
 };
-use super::evidence::{Evidence, Finding};
+use super::evidence::{Absences, Evidence, Finding};
 use super::failure::{Circumstance, Doubt, Names, Time, Undecided};
 use super::test::{Status, TestResult};
 pub use crate::data::failure::Failure;
@@ -101,6 +101,9 @@ pub struct Run {
     /// The counts behind `findings`, for this run alone. Only runs of the engine that pass have them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub evidence: Option<Evidence>,
+    /// The replicas that were out, if the run has `evidence`.
+    #[serde(skip)]
+    pub absences: Absences,
     /// The table of the abilities that the runs of `campaign` did and did not demonstrate. It is empty unless
     /// they all pass.
     #[serde(skip_serializing_if = "Vec::is_empty")]

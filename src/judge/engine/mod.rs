@@ -327,6 +327,7 @@ impl Judge {
             evidence.measures = self.staged.measures;
             run.findings = evidence.findings();
             run.evidence = Some(evidence);
+            run.absences = self.seen.outages.absences(&run, &self.settings);
         }
         review(&mut run);
         if let Some(test) = self.settings.test {

@@ -6,7 +6,7 @@ use raftarium_history::Operation;
 
 use super::faults::BRIDGE;
 use super::{Judge, Phase, Settings, services};
-use crate::data::evidence::{Evidence, Reported};
+use crate::data::evidence::{Absences, Evidence, Reported};
 use crate::data::run::{FaultKind, Outcome, Run};
 
 /// The shortest fault that gives the cluster a fair chance to hold an election. It is multiplied by the
@@ -71,6 +71,23 @@ impl Outages {
         self.open
             .as_ref()
             .is_some_and(|open| open.served_us.is_some())
+    }
+
+    /// Returns the replicas that were out in a passing run.
+    pub(super) fn absences(&self, run: &Run, settings: &Settings) -> Absences {
+        let mut absences = Absences::default();
+        for window in &self.closed {
+            let Condition::MinorityOut(out) = &window.condition else {
+                continue;
+            };
+            let names = out.iter().map(|&node| run.name(node).to_owned());
+            if window.served_us.is_some() {
+                absences.tolerated.extend(names);
+            } else if window.outage_us() >= FAIR_US * settings.stretch {
+                absences.long.extend(names);
+            }
+        }
+        absences
     }
 
     /// Returns the counts of what a passing run has exercised, such as failovers, restarts and its longest

@@ -1,10 +1,11 @@
 //! The judge's exports to JavaScript. `www/src/features/own/judge/worker.ts` calls them.
 
 use raftarium_import as import;
-use raftarium_judge::evidence::Evidence;
+use raftarium_judge::evidence::{Absences, Evidence};
 use raftarium_judge::stages::Stage;
 use raftarium_judge::wording::Setup;
 use raftarium_judge::{Allowed, Settings, lock_step, shrink};
+use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
 use crate::replay::Shrunk;
@@ -15,10 +16,17 @@ use crate::replicas::Replicas;
 pub struct Judged {
     /// The run as JSON. It is absent if the run passed and the caller asked only for the verdict.
     pub run: Option<String>,
-    /// The run's `Evidence` as JSON, if it passed. `summary` adds these up over many runs.
+    /// The run's `Passed` as JSON, if it passed. `summary` adds these up over many runs.
     pub evidence: Option<String>,
     /// The reduced settings of a shrunk run as JSON, with which `replay` repeats it.
     pub shrunk: Option<String>,
+}
+
+/// The facts about a passing run that `summary` needs.
+#[derive(Default, Serialize, Deserialize)]
+struct Passed {
+    counts: Evidence,
+    absences: Absences,
 }
 
 /// Runs the judge once on the JavaScript replicas. `faults` is a comma-separated list of fault names. If
@@ -58,27 +66,39 @@ pub fn judge(
         shrunk = serde_json::to_string(&Shrunk::of(smallest.settings)).ok();
     }
     let is_wanted = wanted != "verdict" || run.failure.is_some() || run.undecided;
-    let evidence = run.evidence.as_ref();
+    let evidence = run.evidence.clone().map(|counts| Passed {
+        counts,
+        absences: run.absences.clone(),
+    });
     Some(Judged {
         run: is_wanted
             .then(|| serde_json::to_string(&run).ok())
             .flatten(),
-        evidence: evidence.and_then(|evidence| serde_json::to_string(evidence).ok()),
+        evidence: evidence.and_then(|evidence| serde_json::to_string(&evidence).ok()),
         shrunk,
     })
 }
 
-/// Returns the `findings` and the `costs` of passing runs, as JSON. `evidence` is a JSON list with an item for each run.
+/// Returns the `findings` and the `costs` of passing runs as JSON, and the `doubt` whether they show replication.
+/// `evidence` is a JSON list with an item for each run.
 ///
 /// # Errors
 /// If an item is not the evidence of a run.
 #[wasm_bindgen]
 pub fn summary(evidence: &str) -> Result<String, JsError> {
-    let mut sum = Evidence::default();
-    for one in serde_json::from_str::<Vec<Evidence>>(evidence)? {
-        sum.add(&one);
+    let Passed {
+        mut counts,
+        mut absences,
+    } = Passed::default();
+    for one in serde_json::from_str::<Vec<Passed>>(evidence)? {
+        counts.add(&one.counts);
+        absences.add(&one.absences);
     }
-    Ok(serde_json::json!({ "findings": sum.findings(), "costs": sum.costs() }).to_string())
+    let (findings, costs) = (counts.findings(), counts.costs());
+    Ok(
+        serde_json::json!({ "findings": findings, "costs": costs, "doubt": absences.doubt() })
+            .to_string(),
+    )
 }
 
 /// The log files of a run of another system, collected for import.

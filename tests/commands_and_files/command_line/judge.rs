@@ -211,6 +211,50 @@ for line in sys.stdin:
         print('{"done": true}', flush=True)
 "#;
 
+    /// A store without replication: each replica passes its requests on to the first.
+    const ONE_SERVER: &str = r#"
+import json, sys
+held = {}
+for line in sys.stdin:
+    message = json.loads(line)
+    asked = message["body"]
+    body = {"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}
+    if asked["type"] == "write":
+        held[asked["key"]] = asked["value"]
+    if asked["type"] == "cas":
+        body.update(type="error", code=11)
+    if asked["type"] == "read":
+        body["value"] = held.get(asked["key"])
+    if asked["type"] == "init" or message["dest"] == "n1":
+        print(json.dumps({"dest": message["src"], "body": body}))
+    else:
+        print(json.dumps({"src": message["src"], "dest": "n1", "body": asked}))
+    print('{"done": true}', flush=True)
+"#;
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn one_server_is_undecided_unless_the_user_chooses_the_demands() {
+        let with = |options: &[&str]| {
+            let options = [&["--lock-step", "--seeds", "3", "--wait", "60"], options].concat();
+            judge(&options, &["python3", "-c", ONE_SERVER])
+        };
+        let report = file("one-server.html", "");
+        let judged = with(&["--out", "../one-server.html"]);
+        let said = unwrapped(&judged);
+        assert_eq!(judged.status.code(), Some(3), "{said}");
+        assert!(
+            said.contains("while n1 was") && said.contains("--require failover"),
+            "{said}"
+        );
+        let page = fs::read_to_string(report).expect("it was written");
+        assert!(page.contains(r#""undecided":true,"why_undecided":"no write"#));
+
+        assert_eq!(with(&["--faults", "partition"]).status.code(), Some(0));
+        assert_eq!(with(&["--nodes", "2"]).status.code(), Some(0));
+        assert_eq!(with(&["--require", "failover"]).status.code(), Some(1));
+    }
+
     #[test]
     #[ignore = "needs Python"]
     fn two_kinds_of_failure_are_explained_once_each_within_forty_lines() {

@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
 import type { Page } from "@playwright/test";
+import { FAULTS } from "../../src/features/own/judge/protocol.js";
 import type { RaftReport } from "../../src/features/report/raft-report.js";
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test } from "../cluster.js";
@@ -65,6 +66,29 @@ test("the right replica passes under a strict policy, and a seed gives the same 
   expect([again === second, third === second]).toEqual([true, false]);
   expect(/"kind":"kill"/.test(second + third)).toBe(true);
   expect(/"kind":"hold"/.test(second + third)).toBe(true);
+});
+
+test("one server without replication gets no verdict, unless the faults are the user's own", async ({
+  page,
+}) => {
+  const code = `const store = new Map();
+    let isServer;
+    function onInit(id, ids) { isServer = id === ids[0]; }
+    function onMessage(from, body) {
+      if (!isServer || body.type === "cas") return reply(from, body, { type: "error", code: 11 });
+      if (body.type === "write") store.set(body.key, body.value);
+      reply(from, body, { type: body.type + "_ok", value: store.get(body.key) ?? null });
+    }`;
+  const linked = deflateSync(JSON.stringify({ code, nodes: 3, runs: 10, faults: FAULTS }));
+  await page.goto(`./#own.code.1.${linked.toString("base64url")}`);
+  expect(await run(page)).toMatch(/^There is no verdict.*served while n1 was/s);
+  await link(page, "Report").click();
+  await expect(page.locator("raft-report")).toContainText(/Not decided.*served while n1 was/s);
+
+  await link(page, "Workbench").click();
+  await page.getByText(/ runs? · /).click();
+  await page.getByRole("checkbox", { name: "Figure 8" }).uncheck();
+  expect(await run(page)).toContain("10 runs passed");
 });
 
 test("a link and a draft that know six kinds of faults repeat their runs", async ({ page }) => {

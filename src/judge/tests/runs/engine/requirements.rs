@@ -1,9 +1,9 @@
 //! A pass must not claim more than the run has shown, and a requirement must fail a store that does not meet it.
 
-use raftarium_judge::evidence::{Status, Topic};
+use raftarium_judge::evidence::{Absences, Status, Topic};
 use raftarium_judge::failure::Kind;
 use raftarium_judge::run::FaultKind;
-use raftarium_judge::{Required, Run, Settings};
+use raftarium_judge::{Allowed, Required, Run, Settings};
 use serde_json::{Value as Json, json};
 
 use super::{Services, assert_fails_with, reply, run, store};
@@ -54,6 +54,24 @@ fn a_server_without_replication_passes_with_nothing_shown_but_its_answers() {
         (Topic::Rules, Status::NotTested),
     ];
     assert_eq!(statuses(&run), expected);
+}
+
+#[test]
+fn a_replica_that_is_always_needed_is_in_doubt_until_any_run_serves_without_it() {
+    let mut sum = Absences::default();
+    for seed in 1..=4 {
+        sum.add(&run(&Settings::new(seed), one_server(0)).absences);
+    }
+    assert!(sum.doubt().is_some_and(|why| why.contains("while n1 was")));
+    sum.add(&run(&requiring(true, false), store()).absences);
+    assert_eq!(sum.doubt(), None);
+
+    let brief = Settings {
+        interval_us: Some(200_000),
+        allowed: Allowed::by_name(|name| name == "pause"),
+        ..Settings::new(1)
+    };
+    assert_eq!(run(&brief, one_server(0)).absences.doubt(), None);
 }
 
 #[test]

@@ -25,7 +25,7 @@ export function findingInOwnWords(
   if (advice === undefined) {
     return finding;
   }
-  if (["failover", "restarts"].includes(id) && evidence.some((run) => run.uses_services)) {
+  if (["failover", "restarts"].includes(id) && evidence.some((run) => run.counts.uses_services)) {
     return advise(words.keep_data);
   }
   switch (id) {

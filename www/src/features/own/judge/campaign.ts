@@ -6,7 +6,14 @@ import words from "../../../../../src/text/en/own.json" with { type: "json" };
 import type { Run, TestResult } from "../../report/run.js";
 import { findingInOwnWords, withCrash } from "./advice.js";
 import type { Plan, Replay } from "./plan.js";
-import type { Checklist, Evidence, RunResult, Settings, Summary } from "./protocol.js";
+import {
+  type Checklist,
+  type Evidence,
+  FAULTS,
+  type RunResult,
+  type Settings,
+  type Summary,
+} from "./protocol.js";
 import { replayRun, runReplicas, runTests, sumUp } from "./workers.js";
 
 /**
@@ -124,10 +131,15 @@ export class Campaign {
 
   /** Returns the run of one of the seeds with the results of all, for the report. */
   reportOf(run: Run, plan: Plan): Run {
-    const { tried, summary } = this.results;
+    const { tried, summary, undecided, whyUndecided } = this.results;
     const campaign = tried.map(({ seed, failure }) => (failure ? { seed, failure } : { seed }));
     const notes = plan.shrunk ? [...run.notes, words.shrunk] : run.notes;
-    return { ...run, notes, campaign, findings: [], ...summary };
+    // If no run has a verdict, the reason may lie in all runs together, which a single run can't know.
+    const doubt =
+      undecided === tried.length && whyUndecided && !run.failure && !run.undecided
+        ? { undecided: true, why_undecided: whyUndecided }
+        : {};
+    return { ...run, notes, campaign, findings: [], ...summary, ...doubt };
   }
 
   /**
@@ -154,7 +166,13 @@ export class Campaign {
     this.#finished.clear();
     const evidence = this.#evidence;
     if (evidence.length > 0 && this.failedSeeds.length === 0 && results.undecided === 0) {
-      const { findings, costs } = await sumUp(evidence);
+      const { findings, costs, doubt } = await sumUp(evidence);
+      // As on the command line, a stage and the user's own choice of faults keep their verdicts.
+      if (doubt && !settings.stage && settings.faults.length === FAULTS.length) {
+        results.undecided = results.tried.length;
+        results.whyUndecided = `${doubt}. ${words.failover_missing}`;
+        return;
+      }
       results.summary = {
         findings: findings.map((row) => findingInOwnWords(row, settings, evidence)),
         costs,

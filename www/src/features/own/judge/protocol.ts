@@ -36,13 +36,18 @@ export function faultsIn(saved: unknown): Settings["faults"] {
  * page reads is declared here. See `src/judge/data/evidence.rs` for the rest.
  */
 export interface Evidence {
-  readonly uses_services: boolean;
+  readonly counts: { readonly uses_services: boolean };
 }
 
 /** The findings and the costs, computed from the statistics of all passing runs. */
 export interface Summary {
   readonly findings: Finding[];
   readonly costs: Cost[];
+}
+
+/** A summary, with the reason to doubt that the cluster can do without any one replica. */
+export interface Totals extends Summary {
+  readonly doubt: string | null;
 }
 
 /** The reason why a replica's code crashed. */

@@ -23,9 +23,9 @@ import type {
   ReadRequest,
   RunRequest,
   RunResult,
-  Summary,
   TestProgress,
   TestRequest,
+  Totals,
 } from "./protocol.js";
 import { Replicas } from "./replica.js";
 import { CallCounter, type Pulse, type Watch } from "./watchdog.js";
@@ -146,7 +146,7 @@ async function withReplicas<Result>(
   return { result, crash };
 }
 
-function sumUp(evidence: readonly Evidence[]): Summary {
+function sumUp(evidence: readonly Evidence[]): Totals {
   return JSON.parse(summary(JSON.stringify(evidence)));
 }
 

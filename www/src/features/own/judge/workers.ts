@@ -15,9 +15,9 @@ import type {
   ReadRequest,
   RunRequest,
   RunResult,
-  Summary,
   TestProgress,
   TestRequest,
+  Totals,
 } from "./protocol.js";
 import { type Pulse, type Watch, watched } from "./watchdog.js";
 import type { JudgeJobs } from "./worker.js";
@@ -125,7 +125,7 @@ async function inWatchedWorker<Result>(
 }
 
 /** Returns the findings and the costs of the runs with this evidence. */
-export async function sumUp(evidence: readonly Evidence[]): Promise<Summary> {
+export async function sumUp(evidence: readonly Evidence[]): Promise<Totals> {
   const worker = idle.pop() ?? new JobWorker(RUNNER);
   try {
     return await worker.run("sumUp", evidence);

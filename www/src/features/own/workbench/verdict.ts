@@ -1,6 +1,7 @@
 /** The verdict on the shown run: a pass with its costs, or a failure with its advice. */
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/own.json" with { type: "json" };
+import reportWords from "../../../../../src/text/en/report.json" with { type: "json" };
 import stageWords from "../../../../../src/text/en/stages.json" with { type: "json" };
 import workbenchWords from "../../../../../src/text/en/workbench.json" with { type: "json" };
 import { counted, say } from "../../../base/text/say.js";
@@ -106,6 +107,9 @@ function passText({ workbench, isSolved, tick }: Verdict): string[] {
       say(tick === "own" ? stageWords.passed_about : stageWords.passed_by_solution, { runs }),
       ...(neighbourOf(stage, 1) ? [] : [stageWords.last_passed]),
     ];
+  }
+  if (undecided === tried.length) {
+    return [reportWords.no_verdict_title, ...undecidedText(campaign.results)];
   }
   const about = isSolved ? words.solved : words.passed_about;
   return [
