@@ -7,8 +7,8 @@ use clap::Args;
 use indicatif::ProgressBar;
 use raftarium::entrance::InputKind;
 use raftarium::history::{
-    Answer, Completion, FailingPart, Fitting, History, HistoryError, Initial, Operation, Record,
-    Value, Verdict,
+    Answer, Completion, FailingPart, Fitting, Guess, History, HistoryError, Initial, Operation,
+    Record, Value, Verdict,
 };
 use raftarium_input::plain::counted;
 use serde_json::{Value as Json, json};
@@ -56,7 +56,12 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if let Some(initial) = &options.initial {
         history.set_initial(initial);
     }
-    let Checked { verdict, is_late } = check(&history, options);
+    let Checked {
+        verdict,
+        guess,
+        has_errors_as_answers,
+        is_late,
+    } = check(&mut history, options);
     let is_wrong = matches!(verdict, Verdict::NotLinearizable(_));
     let fitting = is_wrong
         .then(|| fitting_initial(&history, options))
@@ -69,9 +74,21 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         if let Some(fitting) = &fitting {
             json["linearizable_if"] = fitting.condition().into();
         }
+        if let Some(guess) = &guess {
+            json["why_undecided"] = guess.to_string().into();
+        }
         write_json(&json, out)?;
+    } else if let Some(guess) = &guess {
+        writeln!(out, "undecided: {guess}")?;
+        print_assumption(&history, None, out)?;
     } else {
         print_verdict(&history, &verdict, out)?;
+        if has_errors_as_answers {
+            writeln!(
+                out,
+                "note: the errors “no such key” and “another value” count as answers. Maelstrom skips both, so it may call this history valid"
+            )?;
+        }
         if matches!(verdict, Verdict::Linearizable) && history.successful_writes() == 0 {
             writeln!(
                 out,
@@ -85,6 +102,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     match verdict {
         Verdict::Linearizable => Ok(Exit::Clean),
         Verdict::NotLinearizable(_) => Ok(Exit::Violated),
+        Verdict::Undecided { .. } if guess.is_some() => Ok(Exit::Cut),
         Verdict::Undecided { key } => {
             out.flush()?;
             let after = if is_late {
@@ -100,6 +118,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 /// The result of a check with a time limit.
 struct Checked {
     verdict: Verdict,
+    /// The guess that a pass would rest on. The verdict is then undecided.
+    guess: Option<Guess>,
+    has_errors_as_answers: bool,
     /// True if the time limit was reached.
     is_late: bool,
 }
@@ -109,12 +130,14 @@ struct Checked {
     clippy::disallowed_types,
     reason = "a person waits in real time, not in a world's"
 )]
-fn check(history: &History, options: &Options) -> Checked {
+fn check(history: &mut History, options: &Options) -> Checked {
     let start = std::time::Instant::now();
+    let has_time = || start.elapsed().as_secs() < options.seconds_max;
+    let has_errors_as_answers = history.take_errors_as_answers(has_time);
     let keys = history.keys().len();
     let bar = progress(keys as u64, "{wide_bar} {pos}/{len} keys checked");
     let (mut printed_s, mut is_late) = (0, false);
-    let verdict = history.check_watched(options.steps_max, |progress| {
+    let mut verdict = history.check_watched(options.steps_max, |progress| {
         bar.set_position(progress.keys as u64);
         let seconds = start.elapsed().as_secs();
         if seconds >= printed_s + PROGRESS_INTERVAL_S {
@@ -133,7 +156,19 @@ fn check(history: &History, options: &Options) -> Checked {
         !is_late
     });
     bar.finish_and_clear();
-    Checked { verdict, is_late }
+    let mut guess = None;
+    if verdict == Verdict::Linearizable {
+        guess = history.needed_guess(options.steps_max, has_time);
+    }
+    if let Some(Guess { key, .. }) = &guess {
+        verdict = Verdict::Undecided { key: key.clone() };
+    }
+    Checked {
+        verdict,
+        guess,
+        has_errors_as_answers,
+        is_late,
+    }
 }
 
 /// Returns other initial values that explain a failing history, if a short search finds some.

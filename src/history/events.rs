@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
+use super::guess::Details;
 use super::initial::{Initial, IsAssumed};
 use super::{Answer, Completion, Entry, HistoryError, Number, Operation, Record, Value, list};
 
@@ -27,6 +28,7 @@ pub struct History {
     /// The names of the processes that the text identifies by a name instead of a number. They are numbered
     /// from [`NAMED_FROM`].
     names: Vec<Value>,
+    pub(super) details: Details,
 }
 
 /// The source location of an event whose position is not its line number.
@@ -226,16 +228,20 @@ impl History {
         self.null_is_unknown = true;
     }
 
-    /// Replaces the failure of the operation at index `place` with this answer, if the answer fits the
-    /// operation. From then on, a read of null counts as having seen null, not as an unknown result.
-    pub(super) fn take_as_answer(&mut self, place: usize, answer: Answer) {
-        let record = &mut self.records[place];
-        if let Some((_, completion)) = &mut record.ended
-            && record.operation.admits(&answer)
-        {
-            *completion = Completion::Ok(answer);
-            self.null_is_unknown = false;
+    /// Returns a history with the same initial values and these records, in which every read of null saw null.
+    pub(super) fn with_records(&self, records: Vec<Record>) -> Self {
+        Self {
+            initial: self.initial.clone(),
+            initial_by_key: self.initial_by_key.clone(),
+            records,
+            ..Self::default()
         }
+    }
+
+    /// Takes the records of a history that [`History::with_records`] has made, and their meaning of null.
+    pub(super) fn take_records(&mut self, other: Self) {
+        self.records = other.records;
+        self.null_is_unknown = other.null_is_unknown;
     }
 
     /// True unless the answer is a read of null in a history that treats such reads as having an unknown

@@ -3,7 +3,7 @@
 
 use raftarium_judge::run::Clock;
 
-use super::draft::Draft;
+use super::draft::{Draft, Rules};
 use super::text::Text;
 use super::{Form, Reader, dialects, first_reading, maelstrom, prose, rows, time};
 
@@ -36,6 +36,11 @@ pub(super) fn complete(mut draft: Draft, unread: &mut [Text]) -> Draft {
     let shift_us = match fit(logs, history) {
         Ok(us) => us,
         Err(why) => {
+            if other.rules == Rules::Broken {
+                draft = other;
+            } else {
+                draft.rules = other.rules;
+            }
             draft.note(format!(
                 "The logs and the history are not shown together: {why}."
             ));

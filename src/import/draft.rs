@@ -26,6 +26,9 @@ pub(super) struct Draft {
     /// True if the roles and terms are reliable enough to report a broken rule of Raft as a failure. False if
     /// they were guessed from wording, or if the files may mix several runs.
     pub(super) is_exact: bool,
+    /// The time from which the files may be of another run, or of a member that has lost its disk.
+    pub(super) rerun_us: Option<u64>,
+    pub(super) rules: Rules,
     /// True if the results of Jepsen or Maelstrom call the run valid.
     pub(super) is_called_valid: bool,
     /// If the times are times of day, the offset east of UTC in which the first log writes them.
@@ -35,6 +38,31 @@ pub(super) struct Draft {
     states: BTreeMap<usize, State>,
     /// For each replica, the indexes of its faults that have not ended.
     open: BTreeMap<usize, Vec<usize>>,
+}
+
+/// The result of checking Raft's rules.
+#[derive(PartialEq, Eq)]
+pub(super) enum Rules {
+    Kept,
+    /// A rule is broken unless a guess about the files is right. The string says which, and how to settle it.
+    InDoubt(String),
+    Broken,
+}
+
+impl Rules {
+    /// Returns the doubt about a broken rule. `excuse` is the guess, followed by the way to settle it.
+    pub(super) fn in_doubt(what: &str, excuse: &str) -> Self {
+        Self::InDoubt(format!(
+            "a rule of Raft seems broken ({what}), but {excuse}"
+        ))
+    }
+
+    pub(super) fn is_worse_than(&self, other: &Self) -> bool {
+        matches!(
+            (self, other),
+            (Self::InDoubt(_) | Self::Broken, Self::Kept) | (Self::Broken, Self::InDoubt(_))
+        )
+    }
 }
 
 /// The replica or client that a lane belongs to.
@@ -75,6 +103,8 @@ impl Draft {
             answers: None,
             reported: None,
             is_exact: false,
+            rerun_us: None,
+            rules: Rules::Kept,
             is_called_valid: false,
             zone_us: None,
             files: names.into_iter().map(String::from).collect(),

@@ -6,7 +6,7 @@ use raftarium_judge::answers;
 use raftarium_judge::failure::{self, Cause};
 use raftarium_judge::run::{Clock, Failure, Role, Run, State, Step};
 
-use super::draft::{Draft, OPEN};
+use super::draft::{Draft, OPEN, Rules};
 use super::text::natural;
 use super::time::{DAY_US, SECOND_US, Span, time_of_day};
 use super::{Form, ImportError, dialects, etcd};
@@ -35,6 +35,10 @@ impl Draft {
             dialects::state_reports::judge(&mut self)?;
         }
         self.judge();
+        if let Rules::InDoubt(why) = &self.rules {
+            (self.run.undecided, self.run.why_undecided) = (true, Some(why.clone()));
+        }
+        self.run.prefer_failure();
         if self.is_called_valid && self.run.why_undecided.is_none() {
             self.note("Jepsen's own checks call the run valid.");
         }
@@ -168,6 +172,7 @@ impl Draft {
         times.extend(run.lines.iter_mut().map(|it| &mut it.at_us));
         times.extend(run.states.iter_mut().map(|it| &mut it.at_us));
         times.extend(self.reported.iter_mut().map(|it| &mut it.at_us));
+        times.extend(&mut self.rerun_us);
         times.retain(|us| **us != OPEN);
         times
     }
@@ -203,7 +208,10 @@ impl Draft {
     }
 
     fn judge(&mut self) {
-        if let Some(it) = self.answers.take() {
+        if let Some(mut it) = self.answers.take() {
+            if it.history.take_errors_as_answers(|| true) {
+                self.note("“No such key” and “another value” are taken as answers here. Maelstrom passes over both, so it may call this run valid.");
+            }
             // If a reader has listed the operations itself, its list is kept, because it has the file's own
             // wording.
             let listed = std::mem::take(&mut self.run.operations);
@@ -216,6 +224,12 @@ impl Draft {
             );
             if listed.len() == self.run.operations.len() {
                 self.run.operations = listed;
+            }
+            if self.run.failure.is_none()
+                && !self.run.undecided
+                && let Some(guess) = it.history.needed_guess(answers::STEPS_MAX, || true)
+            {
+                (self.run.undecided, self.run.why_undecided) = (true, Some(guess.to_string()));
             }
             self.state_assumption(&it.history);
             if self.run.failure.is_none()
@@ -230,29 +244,19 @@ impl Draft {
         }
         // A member's wrong answer is reported in preference to the second leader that it causes.
         if self.form == Form::EtcdTrace
-            && self.is_exact
             && let Some(failure) = etcd::answers::first_wrong(&self.run)
         {
-            match self.run.failure {
-                Some(_) => self.note(format!("{}: {}.", failure.title, failure.what)),
-                None => self.run.failure = Some(failure),
-            }
+            self.blame(failure);
         }
         // The readers of dialects have already checked for two leaders, taking restarts and groups into
         // account.
-        let is_checked = matches!(
-            self.form,
-            Form::EtcdLog | Form::HashicorpLog | Form::StateReports
-        );
+        let is_checked = match self.form {
+            Form::StateReports => true,
+            Form::EtcdLog | Form::HashicorpLog => self.rules != Rules::Broken,
+            _ => false,
+        };
         if !is_checked && let Some(failure) = two_leaders(&self.run) {
-            if self.is_exact && self.run.failure.is_none() {
-                self.run.failure = Some(failure);
-            } else {
-                self.note(format!(
-                    "It reads as if {}. Within one cluster, that breaks Election Safety.",
-                    failure.what
-                ));
-            }
+            self.blame(failure);
         }
         let Some(mut reported) = self.reported.take() else {
             return;
@@ -262,7 +266,20 @@ impl Draft {
             if self.form == Form::Porcupine {
                 raftarium_judge::wording::surround(&self.run, &mut reported);
             }
-            (self.run.failure, self.run.undecided) = (Some(reported), false);
+            self.run.failure = Some(reported);
+        }
+    }
+
+    /// Fails the run with a broken rule, unless the files may mix several runs or groups by then.
+    fn blame(&mut self, failure: Failure) {
+        let is_fact = self.is_exact && self.rerun_us.is_none_or(|us| failure.at_us < us);
+        if is_fact && self.run.failure.is_none() {
+            self.run.failure = Some(failure);
+        } else if is_fact {
+            self.note(format!("{}: {}.", failure.title, failure.what));
+        } else {
+            self.note(format!("It reads as if {}.", failure.what));
+            self.rules = Rules::in_doubt(&failure.what, dialects::SEVERAL_RUNS);
         }
     }
 

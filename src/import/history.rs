@@ -40,7 +40,7 @@ impl<'a> Calls<'a> {
             return None;
         }
         let options = ReadOptions {
-            errors_are_answers: true,
+            is_table: file.is_table,
             may_be_cut_off: true,
         };
         let read = Transcript::read(&file.body, options);
@@ -54,9 +54,6 @@ impl<'a> Calls<'a> {
         );
         if read.is_cut_off {
             notes.push("The last line of the history is cut off, and left out.".into());
-        }
-        if read.has_errors_as_answers {
-            notes.push("“No such key” and “another value” are taken as answers here. Maelstrom passes over both, so it may call this run valid.".into());
         }
         let all = read
             .calls

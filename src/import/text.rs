@@ -16,6 +16,8 @@ pub(super) struct Text<'a> {
     /// The plain text, without a byte order mark, colour codes or a wrapper such as the JSON of
     /// `go test -json`. It is empty if the file is binary, or is a Raftarium report.
     pub(super) body: Cow<'a, str>,
+    /// True if the body was converted from a table.
+    pub(super) is_table: bool,
     is_report: bool,
 }
 
@@ -43,6 +45,7 @@ impl<'a> Text<'a> {
             name: file.name.replace('\\', "/"),
             bytes: &file.bytes,
             body: if is_report { "".into() } else { body },
+            is_table: false,
             is_report,
         }
     }
@@ -89,6 +92,7 @@ impl<'a> Text<'a> {
 
     /// Converts a history to JSON, if it is a table, was printed by Python, or is inside an object.
     pub(super) fn convert_history(&mut self) -> Result<(), ImportError> {
+        self.is_table = raftarium_history::is_table(&self.body);
         match raftarium_history::to_json(&self.body) {
             Ok(Some(json)) => self.body = json.into(),
             Ok(None) => {}

@@ -220,8 +220,8 @@ const TOPICS: &[Topic] = &[
              value of a read's invoke is ignored. An operation that failed did not happen. An operation that ended with \
              info, or never ended, may take effect at any later time, or never.",
             "The first event may be {\"initial\": …}, with one value for all keys or a map from keys to values. \
-             --initial does the same. Without either, null is assumed, and a note says so. In EDN, as in Jepsen, a read \
-             that returns nil has an unknown result, unless the history begins with {:initial nil}.",
+             --initial does the same. Without either, null is assumed, and a note says so. In EDN, a read of nil \
+             counts if the initial value is stated to be nil, and is skipped, as in Jepsen, if it is another.",
             "A history may instead have one row for each operation, in any order, in JSON or as CSV with these columns:",
             r#"{"client": 1, "op": "put", "key": …, "value": …, "start_ms": 0.5, "end_ms": 7, "status": "ok"}"#,
             "If the history is not linearizable, the first operations that show it are printed.",

@@ -7,7 +7,7 @@ use super::super::events::NAMED_FROM;
 use super::super::{Answer, Completion, History, HistoryError, Initial, Operation, Record, Value};
 use super::datum::{self, list_or_single, name_of, need, operation, single, truth, word};
 use super::keys::{Keys, no_key};
-use super::{Datum, Fields, Form, Place, ReadError, check_limits};
+use super::{Datum, Fields, Form, Place, ReadError, Written, check_limits};
 
 /// A history that is being read.
 #[expect(
@@ -22,6 +22,8 @@ pub(super) struct Reader {
     /// True if the history is in one of Jepsen's own formats, rather than JSON. In those, a read of nil
     /// normally means that the result is unknown.
     is_jepsens: bool,
+    /// True if the events were converted from a table.
+    is_table: bool,
     initial: Option<Initial>,
     /// True if some read returned null. `read_empty` is true if some read returned the empty text.
     read_null: bool,
@@ -52,6 +54,13 @@ struct Pending {
 }
 
 impl Reader {
+    pub(super) fn new(is_table: bool) -> Self {
+        Self {
+            is_table,
+            ..Self::default()
+        }
+    }
+
     /// The number of operations so far.
     pub(super) fn records(&self) -> usize {
         self.history.records().len()
@@ -95,7 +104,41 @@ impl Reader {
 
     /// Adds an event to the history, or records the initial value if the event states one. Skips the events
     /// of Jepsen's nemesis.
-    pub(super) fn take(&mut self, place: Place, mut fields: Fields) -> Result<(), ReadError> {
+    pub(super) fn take(&mut self, place: Place, written: &Written) -> Result<(), ReadError> {
+        let Some(index) = self.add(place, written.fields())? else {
+            return Ok(());
+        };
+        let record = &self.history.records()[index];
+        // The value ends the field, and follows the expected value of a `cas`. A key may precede both.
+        let items = written
+            .get("value")
+            .unwrap_or_default()
+            .rsplit(['[', ',', ']']);
+        let mut items = items.map(str::trim).filter(|item| !item.is_empty());
+        match (&record.operation, &record.ended) {
+            (operation, Some((_, Completion::Fail))) => {
+                let answer = written
+                    .get("error")
+                    .and_then(|error| implied_answer(operation, error));
+                self.history
+                    .details
+                    .errors
+                    .extend(answer.map(|answer| (index, answer)));
+            }
+            (_, None) if self.is_table => {
+                self.history
+                    .note_spelling(index, items.next(), items.next());
+            }
+            (Operation::Read, _) if self.is_table => {
+                self.history.note_spelling(index, None, items.next());
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Interprets the fields of an event. Returns the index of the operation that it calls or completes, if any.
+    fn add(&mut self, place: Place, mut fields: Fields) -> Result<Option<usize>, ReadError> {
         self.is_jepsens = place.form != Form::Json;
         self.events += 1;
         check_limits(self.events, 0)?;
@@ -105,18 +148,21 @@ impl Reader {
                 return Err(ReadError::new("initial", cause));
             }
             self.initial = Some(datum::initial(initial)?);
-            return Ok(());
+            return Ok(None);
         }
         let process = need("process", fields.process.take())?;
         // Skip Jepsen's own events, such as the faults that it injects.
         if name_of(&process).is_some_and(|name| name == "nemesis") {
-            return Ok(());
+            return Ok(None);
         }
         let process = self.process(process)?;
         let kind = word("type", fields.kind.take())?;
-        let is_open = self.history.open(process).is_some();
-        let completion = match (&*kind, is_open) {
-            ("invoke", false) => return self.invoke(place, process, fields),
+        let open = self.history.open_place(process);
+        let completion = match (&*kind, open.is_some()) {
+            ("invoke", false) => {
+                self.invoke(place, process, fields)?;
+                return Ok(self.history.open_place(process));
+            }
             ("ok", true) => Completion::Ok(self.answer(place.line, process, fields)?),
             // Compare only `f` with the call, and ignore the key and value fields, because those may hold the
             // reason for the outcome.
@@ -132,7 +178,7 @@ impl Reader {
             }
             // Skip an informational event, such as a note on an injected fault.
             ("info", false) if word("f", fields.f.take()).is_ok_and(|f| !is_known(&f)) => {
-                return Ok(());
+                return Ok(None);
             }
             ("invoke" | "ok" | "fail" | "info", _) => return Err(self.out_of_place(process)),
             (other, _) => {
@@ -144,7 +190,8 @@ impl Reader {
         self.keyless.remove(&process);
         let at = self.place(place);
         let ended = self.history.end_at(at, process, completion);
-        ended.map_err(|error| ReadError::new("value", error.to_string()))
+        ended.map_err(|error| ReadError::new("value", error.to_string()))?;
+        Ok(open)
     }
 
     /// Assigns a position in the history to the event at this place in the text, and returns the position.
@@ -355,6 +402,21 @@ fn name_of_operation(fields: &mut Fields) -> Result<String, ReadError> {
     })
 }
 
+/// Returns the answer that an error of Maelstrom implies, such as `[:key-does-not-exist "not found"]`.
+fn implied_answer(operation: &Operation, error: &str) -> Option<Answer> {
+    let items = error.strip_prefix(['[', '{', '('])?.trim_start();
+    let code = items.split([' ', ',', '\n', ']', '}', ')']).next()?;
+    match (operation, code) {
+        (Operation::Read, ":key-does-not-exist") => Some(Answer::Value(Value::Null)),
+        // Take both errors to mean "not swapped", because some nodes answer a compare-and-set with one error in
+        // place of the other.
+        (Operation::Cas { .. }, ":key-does-not-exist" | ":precondition-failed") => {
+            Some(Answer::NotSwapped { found: None })
+        }
+        _ => None,
+    }
+}
+
 /// True if `f` is the name of a supported operation.
 fn is_known(f: &str) -> bool {
     matches!(f, "read" | "write" | "cas" | "append" | "delete")
@@ -364,7 +426,7 @@ fn is_known(f: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn invoke(reader: &mut Reader) -> Result<(), ReadError> {
+    fn invoke(reader: &mut Reader) -> Result<Option<usize>, ReadError> {
         let text = |text: &str| Some(Datum::Scalar(text.into()));
         let fields = Fields {
             process: Some(Datum::Scalar(1.into())),
@@ -373,7 +435,7 @@ mod tests {
             value: text("a"),
             ..Fields::default()
         };
-        reader.take(Place::default(), fields)
+        reader.add(Place::default(), fields)
     }
 
     #[test]

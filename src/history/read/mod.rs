@@ -25,7 +25,8 @@ use std::io::{self, Read};
 
 use datum::{Datum, Fields};
 use event::Reader;
-pub use layout::to_json;
+use layout::Readable;
+pub use layout::{is_table, to_json};
 use raftarium_input::{NotTextError, by_hand, plain};
 pub use rows::Rows;
 use text::Text;
@@ -211,15 +212,16 @@ impl History {
     /// # Errors
     /// The first event that is malformed, or that can't be read.
     pub fn from_text(text: impl Read) -> Result<Self, HistoryError> {
-        let mut text = Text::new(layout::readable(text)?, Self::EVENT_BYTES_MAX);
+        let Readable { source, is_table } = layout::readable(text)?;
+        let mut text = Text::new(source, Self::EVENT_BYTES_MAX);
         text.begin()?;
         if text.has_rows()? {
             let mut rows = Rows::default();
-            rows.read_from("", &mut text).map_err(harmless)?;
+            rows.read_from("", &mut text, is_table).map_err(harmless)?;
             return rows.history(|_, _| {});
         }
-        let mut reader = Reader::default();
-        text.events(&mut |place, written| reader.take(place, written.fields()))?;
+        let mut reader = Reader::new(is_table);
+        text.events(&mut |place, written| reader.take(place, written))?;
         reader.history()
     }
 }

@@ -5,14 +5,13 @@ use std::collections::BTreeMap;
 use raftarium_input::time;
 
 use super::{Form, HistoryError, Place, Reader, Text, Written, offset};
-use crate::{Answer, History, Value, Verdict};
+use crate::History;
 
 /// The options by which reading a transcript may differ from [`History::from_text`]. All are off by default.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ReadOptions {
-    /// If true, Maelstrom's errors `:key-does-not-exist` and `:precondition-failed` count as answers rather
-    /// than failures, but only if that reveals a violation in a history that otherwise has none.
-    pub errors_are_answers: bool,
+    /// True if the text was [converted](super::to_json) from a table.
+    pub is_table: bool,
     /// If true, a malformed last line that does not end with a bracket is ignored. An interrupted run leaves
     /// such a line.
     pub may_be_cut_off: bool,
@@ -68,8 +67,6 @@ pub struct Transcript<'a> {
     pub nemesis: Vec<Event<'a>>,
     /// True if the text has times in a known unit.
     pub has_times: bool,
-    /// True if errors were [taken as answers](ReadOptions::errors_are_answers).
-    pub has_errors_as_answers: bool,
     /// True if the last line of the text was [cut off](ReadOptions::may_be_cut_off), and was therefore left
     /// out of the history.
     pub is_cut_off: bool,
@@ -85,7 +82,7 @@ impl<'a> Transcript<'a> {
 
     /// Builds the history and the list of events from one parse of the text.
     pub fn read(text: &'a str, options: ReadOptions) -> Self {
-        let (mut reader, mut first_error) = (Reader::default(), None);
+        let (mut reader, mut first_error) = (Reader::new(options.is_table), None);
         let (mut events, mut stamps) = (Vec::new(), Vec::new());
         let beginning = text.lines().find(|line| line.contains(Self::BEGINNING));
         let zero_us = beginning.and_then(time::wall).map_or(0, |it| it.value);
@@ -93,7 +90,7 @@ impl<'a> Transcript<'a> {
         let mut take = |place: Place, written: &Written| {
             let records = reader.records();
             if first_error.is_none() {
-                let taken = reader.take(place, written.fields());
+                let taken = reader.take(place, written);
                 first_error = taken.err().map(|error| place.error(error));
             }
             if let Some(Stamped { event, stamp }) = event(&text[place.offset..], written) {
@@ -127,13 +124,9 @@ impl<'a> Transcript<'a> {
             calls: Vec::new(),
             nemesis: Vec::new(),
             has_times: false,
-            has_errors_as_answers: false,
             unread,
         };
         transcript.pair(events, &stamps);
-        if options.errors_are_answers {
-            transcript.take_errors_as_answers();
-        }
         transcript
     }
 
@@ -162,44 +155,6 @@ impl<'a> Transcript<'a> {
             } else if let Some(index) = open.remove(event.process) {
                 self.calls[index].ended = Some(event);
             }
-        }
-    }
-
-    fn take_errors_as_answers(&mut self) {
-        const STEPS_MAX: u64 = 500_000;
-        let Ok(history) = &mut self.history else {
-            return;
-        };
-        let mut stricter = None;
-        let calls = self.calls.iter().take(history.records().len());
-        for (index, Exchange { called, ended }) in calls.enumerate() {
-            let list = ended
-                .filter(|end| end.kind == "fail")
-                .and_then(|end| end.error.strip_prefix(['[', '{', '(']));
-            let code = list.and_then(|list| {
-                list.trim_start()
-                    .split([' ', ',', '\n', ']', '}', ')'])
-                    .next()
-            });
-            let answer = match (called.f, code) {
-                ("read", Some(":key-does-not-exist")) => Answer::Value(Value::Null),
-                // Take both errors to mean "not swapped", because some nodes answer a compare-and-set with
-                // one error in place of the other.
-                ("cas", Some(":key-does-not-exist" | ":precondition-failed")) => {
-                    Answer::NotSwapped { found: None }
-                }
-                _ => continue,
-            };
-            stricter
-                .get_or_insert_with(|| history.clone())
-                .take_as_answer(index, answer);
-        }
-        let is_wrong =
-            |history: &History| matches!(history.check(STEPS_MAX), Verdict::NotLinearizable(_));
-        if let Some(stricter) = stricter.filter(|stricter| is_wrong(stricter) && !is_wrong(history))
-        {
-            *history = stricter;
-            self.has_errors_as_answers = true;
         }
     }
 }

@@ -2,8 +2,7 @@
 
 use super::datum::{Datum, Fields};
 
-/// The names of the known fields. The checker needs all but the last two, which only a
-/// [`Transcript`](super::Transcript) keeps.
+/// The names of the known fields. The last two are only kept as text, and may hold anything.
 const NAMES: [&str; 11] = [
     "process", "type", "f", "key", "value", "swapped", "existed", "found", "initial", "time",
     "error",

@@ -10,17 +10,43 @@ use raftarium_judge::run::Role;
 
 use super::etcd::is_unique;
 use super::lines::{Log, StatedLine};
+use super::parts::{self, Part};
 use super::statement::{Event, Statement, group_of};
-use crate::ImportError;
-use crate::draft::Draft;
+use crate::draft::{Draft, Rules};
 use crate::text::listed;
+use crate::{Form, ImportError};
 
-/// If the log has several Raft groups, keeps only the lines of the one with the most election wins, and says
-/// so in a note.
+/// Checks each Raft group of a log against Raft's rules. If there are several, keeps only the lines of the one
+/// with the worst result, or else with the most election wins, and says so in a note.
 pub(super) fn keep_one(log: &mut Log, draft: &mut Draft) {
     inherit_tags(log);
     let has_tags = log.statements().any(|it| it.statement.group.is_some());
-    tag_disjoint_sets(log);
+    let mut tagged: BTreeMap<&Option<String>, Part> = BTreeMap::new();
+    for (index, line) in log.lines.iter().enumerate() {
+        if let Some(statement) = line.statement.as_deref().filter(|it| it.author.is_some()) {
+            tagged.entry(&statement.group).or_default().push(index);
+        }
+    }
+    let mut worst = Part::new();
+    for group in tagged.into_values() {
+        let (rules, part) = parts::check(log, group, draft.form);
+        if rules.is_worse_than(&draft.rules) {
+            (draft.rules, worst) = (rules, part);
+        }
+    }
+    let worst_group = worst
+        .first()
+        .and_then(|&index| log.lines[index].statement.as_ref());
+    let mut wanted = worst_group.map(|statement| statement.group.clone());
+    match draft.rules {
+        Rules::Broken => keep_part(log, &worst, draft),
+        // The report shows state reports as they were judged, which is without the guess.
+        Rules::InDoubt(_) if draft.form == Form::StateReports => {}
+        _ => {
+            tag_disjoint_sets(log);
+            wanted.take_if(|group| group.is_none());
+        }
+    }
     let mut activity: BTreeMap<Option<String>, (usize, usize)> = BTreeMap::new();
     for StatedLine { statement, .. } in log.statements().filter(|it| it.statement.author.is_some())
     {
@@ -29,7 +55,7 @@ pub(super) fn keep_one(log: &mut Log, draft: &mut Draft) {
         *statements += 1;
     }
     let mut groups: Vec<_> = activity.keys().collect();
-    groups.sort_by_key(|group| Reverse(activity[*group]));
+    groups.sort_by_key(|&group| Reverse((wanted.as_ref() == Some(group), activity[group])));
     let [shown, others @ ..] = &groups[..] else {
         return;
     };
@@ -49,10 +75,13 @@ pub(super) fn keep_one(log: &mut Log, draft: &mut Draft) {
             .unwrap_or_else(|| format!("the group of {}", first()))
     };
     let other_names: Vec<String> = others.iter().map(|group| name(group)).collect();
+    let reason = match wanted {
+        Some(_) => "that seems to break a rule",
+        None => "with the most recognised elections",
+    };
     draft.note(format!(
-        "The lines were divided into groups, which may be Raft groups or runs. Only one with the \
-         most recognised elections is shown: {}. Left out: {}. To see another group, give only \
-         its lines.",
+        "The lines were divided into groups, which may be Raft groups or runs. Only one {reason} \
+         is shown: {}. Left out: {}. To see another group, give only its lines.",
         name(shown),
         listed(&other_names.iter().map(String::as_str).collect::<Vec<_>>())
     ));
@@ -72,6 +101,29 @@ pub(super) fn keep_one(log: &mut Log, draft: &mut Draft) {
         }
         _ => false,
     });
+}
+
+/// Removes the statements of a part's group that are not in the part, and the lines that follow each of them in
+/// its log source, up to the next statement.
+fn keep_part(log: &mut Log, part: &[usize], draft: &mut Draft) {
+    let first = parts::statements(log, part).next();
+    let group = first.and_then(|(_, stated)| stated.statement.group.clone());
+    let count = log.lines.len();
+    let mut is_kept = vec![true; log.writers.len()];
+    let lines = std::mem::take(&mut log.lines).into_iter().enumerate();
+    for (index, line) in lines {
+        if let Some(statement) = line.statement.as_deref().filter(|it| it.author.is_some()) {
+            is_kept[line.writer] = statement.group != group || part.binary_search(&index).is_ok();
+        }
+        if is_kept[line.writer] {
+            log.lines.push(line);
+        }
+    }
+    if log.lines.len() < count {
+        draft.note(
+            "The log may mix several clusters or runs. Only a part that breaks a rule by itself is shown.",
+        );
+    }
 }
 
 /// Gives each untagged statement the group tag of its author, or drops the statement if the author is in
@@ -98,12 +150,32 @@ fn inherit_tags(log: &mut Log) {
     }
 }
 
-/// Infers Raft groups for the statements without a group tag. If their members form several unconnected sets
-/// that each elect their own leaders, tags each statement with its author's set.
+/// Tags each statement that has no group tag with its author's set, if the members form several.
 fn tag_disjoint_sets(log: &mut Log) {
-    let untagged = || log.statements().filter(|it| it.statement.group.is_none());
+    let statements = log
+        .lines
+        .iter()
+        .filter_map(|line| line.statement.as_deref());
+    let sets = disjoint_sets(statements);
+    for line in &mut log.lines {
+        if let Some(statement) = line.statement.as_mut().filter(|it| it.group.is_none()) {
+            let set = statement
+                .author
+                .as_ref()
+                .and_then(|author| sets.get(author));
+            statement.group = set.map(|set| format!("the group of {set}"));
+        }
+    }
+}
+
+/// Infers Raft groups from statements without a group tag. If their members form several unconnected sets that each
+/// elect their own leaders, maps each member to the first member of its set. Otherwise the map is empty.
+pub(super) fn disjoint_sets<'a>(
+    statements: impl Iterator<Item = &'a Statement> + Clone,
+) -> BTreeMap<String, String> {
+    let statements = statements.filter(|statement| statement.group.is_none());
     let mut neighbours: BTreeMap<&String, BTreeSet<&String>> = BTreeMap::new();
-    for StatedLine { statement, .. } in untagged() {
+    for statement in statements.clone() {
         let mut members = statement.author.iter().chain(&statement.peers);
         let Some(first) = members.next() else {
             continue;
@@ -113,7 +185,6 @@ fn tag_disjoint_sets(log: &mut Log) {
             neighbours.entry(member).or_default().insert(first);
         }
     }
-    // Each member is mapped to the first member of its set.
     let mut sets: BTreeMap<String, String> = BTreeMap::new();
     for &first in neighbours.keys() {
         let mut reached = vec![first];
@@ -129,7 +200,7 @@ fn tag_disjoint_sets(log: &mut Log) {
     // same term.
     let (mut with_peers, mut winners) = (BTreeSet::new(), BTreeMap::new());
     let mut shares_a_term = false;
-    for StatedLine { statement, .. } in untagged() {
+    for statement in statements {
         let Some(winner) = winner(statement) else {
             continue;
         };
@@ -141,21 +212,13 @@ fn tag_disjoint_sets(log: &mut Log) {
         shares_a_term |= term.is_some() && *winners.entry(term).or_insert(set) != set;
     }
     if with_peers.len() < 2 && !shares_a_term {
-        return;
+        sets.clear();
     }
-    for statement in log
-        .lines
-        .iter_mut()
-        .filter_map(|line| line.statement.as_deref_mut())
-    {
-        if let (None, Some(author)) = (&statement.group, &statement.author) {
-            statement.group = Some(format!("the group of {}", sets[author]));
-        }
-    }
+    sets
 }
 
 /// Returns the member that leads according to a statement.
-fn winner(statement: &Statement) -> Option<&String> {
+pub(super) fn winner(statement: &Statement) -> Option<&String> {
     match statement.event {
         Event::Becomes(Role::Leader) => statement.author.as_ref(),
         Event::NamesLeader => statement.peers.first(),
@@ -166,8 +229,8 @@ fn winner(statement: &Statement) -> Option<&String> {
 /// Returns an error if the log can't come from a single Raft group: a member's term falls without a restart,
 /// or a term is won twice. The lines must be sorted.
 ///
-/// A term that is won twice only gets a note if the second winner has started since the first win, or if it
-/// is another member and has a unique id.
+/// A term that is won twice is no error if the second winner has started since the first win, or if it is another
+/// member and has a unique id. [`parts::check`] gives the verdict on those.
 pub(super) fn check_is_one(log: &Log, draft: &mut Draft) -> Result<(), ImportError> {
     const CAUSE: &str = "So the log seems to mix several Raft groups or runs, which could not be \
                          separated; give the lines of one group";
@@ -207,12 +270,7 @@ pub(super) fn check_is_one(log: &Log, draft: &mut Draft) -> Result<(), ImportErr
                 "After a start, {twice}. The log may have several runs, or members may have lost \
                  their data."
             ));
-        } else if first != author && is_unique(author) {
-            draft.note(format!(
-                "In this log, {twice}. If all lines come from one run of one cluster, that breaks \
-                 Election Safety."
-            ));
-        } else {
+        } else if first == author || !is_unique(author) {
             return Err(log.error(line, &format!("{twice}. {CAUSE}")));
         }
     }

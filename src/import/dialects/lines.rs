@@ -26,6 +26,8 @@ pub(super) struct Writer<'a> {
     pub(super) file: &'a Text<'a>,
     /// The container, pod or host that the prefix of its lines names.
     pub(super) source: Option<String>,
+    /// True if the file is the output of `go test`, and therefore has a run of its own.
+    pub(super) has_tests: bool,
 }
 
 pub(super) struct Line<'a> {
@@ -38,6 +40,8 @@ pub(super) struct Line<'a> {
     pub(super) is_timed: bool,
     /// True if the line's own time has no fraction of a second.
     pub(super) has_whole_second: bool,
+    /// True if a server of an earlier test may have written the line.
+    pub(super) may_be_late: bool,
     /// The line without its prefix. A line in JSON has become its message, followed by `name=value` for each field.
     pub(super) text: Cow<'a, str>,
     pub(super) statement: Option<Box<Statement>>,
@@ -81,7 +85,11 @@ impl<'a> Log<'a> {
             let key = (prefix.source, prefix.process, section);
             let writer = *writers.entry(key).or_insert_with_key(|(source, ..)| {
                 let source = source.as_deref().map(String::from);
-                self.writers.push(Writer { file, source });
+                self.writers.push(Writer {
+                    file,
+                    source,
+                    has_tests: false,
+                });
                 self.writers.len() - 1
             });
             stamps.push([stamp, prefix.stamp]);
@@ -91,6 +99,7 @@ impl<'a> Log<'a> {
                 at_us: 0,
                 is_timed: false,
                 has_whole_second: false,
+                may_be_late: false,
                 statement: parse(&text).map(Box::new),
                 text,
             });
@@ -129,6 +138,22 @@ impl<'a> Log<'a> {
         }
     }
 
+    /// Returns a log of its own for lines that were taken out of this one.
+    pub(super) fn part(&self, mut lines: Vec<Line<'a>>) -> Self {
+        let (mut writers, mut places) = (Vec::new(), BTreeMap::new());
+        for line in &mut lines {
+            line.writer = *places.entry(line.writer).or_insert_with_key(|&writer| {
+                writers.push(self.writers[writer].clone());
+                writers.len() - 1
+            });
+        }
+        Self {
+            writers,
+            lines,
+            zone_us: self.zone_us,
+        }
+    }
+
     /// Returns each statement with its line.
     pub(super) fn statements(&self) -> impl Iterator<Item = StatedLine<'_>> {
         let lines = self.lines.iter();
@@ -160,7 +185,7 @@ impl<'a> Log<'a> {
         let levels: BTreeMap<&str, usize> = shared
             .map(|(stem, paths)| (stem, differing_level(&paths).unwrap_or(1)))
             .collect();
-        let name = |Writer { file, source }: &Writer| {
+        let name = |Writer { file, source, .. }: &Writer| {
             let level = levels.get(file.stem());
             let folder = level.and_then(|&level| file.name.rsplit('/').nth(level));
             lane_name(source.as_deref().or(folder).unwrap_or(file.stem()))

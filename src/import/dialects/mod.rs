@@ -5,6 +5,7 @@
 //! | `lines`, `clock` | remove the prefixes of Docker, Kubernetes and journald, and give each line its writer and time |
 //! | `etcd`, `hashicorp` | read a line as a `Statement` |
 //! | `state_reports` | reads Raftarium's own `{"raft":…}` line, and has the judge check it |
+//! | `parts` | checks Raft's rules, also under the guess that the log mixes several groups or runs |
 //! | `groups` | keeps one Raft group of several |
 //! | `reigns` | turns statements into states, and ends the reigns of silent leaders |
 //! | `unanswered` | finds the members whose requests for votes get no answer |
@@ -14,23 +15,26 @@ mod etcd;
 mod groups;
 mod hashicorp;
 mod lines;
+mod parts;
 mod reigns;
 pub(crate) mod state_reports;
 mod statement;
 mod unanswered;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter;
 
 use raftarium_judge::run::{self, Clock, Role};
 
 use self::lines::{Line, Log, StatedLine, Writer};
+pub(crate) use self::parts::SEVERAL_RUNS;
 use self::reigns::{Reigns, WonTerm};
 use self::statement::{Event, Statement};
 use crate::draft::Draft;
 use crate::finish::NODES_MAX;
-use crate::text::Text;
+use crate::text::{Text, short};
 use crate::traffic::{Address, End, Traffic};
-use crate::{Form, Reading, prose, time};
+use crate::{Form, ImportError, Reading, prose, time};
 
 struct Dialect {
     form: Form,
@@ -71,6 +75,13 @@ impl TestFailure<'_> {
     }
 }
 
+/// The lines of a test that is shown only if it breaks a rule.
+struct OtherTest<'a> {
+    log: Log<'a>,
+    file: &'a Text<'a>,
+    name: Option<&'a str>,
+}
+
 /// True if a file is in one of the dialects.
 pub(crate) fn is_known(file: &Text) -> bool {
     DIALECTS.iter().any(|dialect| (dialect.is_in)(&file.body))
@@ -89,48 +100,37 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     let mut draft = Draft::new(dialect.form, files.iter().copied());
     let mut log = Log::default();
     let mut failure = None;
-    draft.is_exact = true;
-    for file in files {
-        let first = log.lines.len();
+    let mut other_tests = Vec::new();
+    for &file in &files {
+        let (first_line, first_writer) = (log.lines.len(), log.writers.len());
         if log.add(file, dialect.parse) {
             draft.note(
                 "Sections (“==> name <==”) in which no line of Raft was recognised are left out.",
             );
         }
-        let Some(test) = prose::chosen_test(&file.body) else {
-            continue;
+        let added = Added {
+            file,
+            first_line,
+            first_writer,
         };
-        if test.is_later
-            || log
-                .lines
-                .last()
-                .is_some_and(|line| line.number > *test.lines.end())
-        {
-            draft.note("Only the part of the file that was taken for one test is shown.");
-            let mut own = log.lines.split_off(first);
-            own.retain(|line| test.lines.contains(&line.number));
-            log.lines.append(&mut own);
-            draft.is_exact &= !test.is_later;
+        let own_failure = keep_chosen_test(&mut log, added, &mut other_tests, &mut draft);
+        failure = failure.or(own_failure);
+    }
+    examine(&mut log, &mut draft)?;
+    // A test that has failed by itself is shown in any case.
+    if failure.is_none() {
+        for mut test in other_tests {
+            let mut other = Draft::new(dialect.form, [test.file]);
+            note_test(test.file, test.name, &mut other);
+            let is_readable = examine(&mut test.log, &mut other).is_ok();
+            if is_readable && other.rules.is_worse_than(&draft.rules) {
+                other.files = draft.files;
+                (log, draft) = (test.log, other);
+            }
         }
-        failure = failure.or(test.failure.map(|failure| TestFailure {
-            file: &file.name,
-            number: failure.number,
-            title: failure.title,
-            what: failure.what,
-        }));
     }
-    if dialect.form == Form::EtcdLog {
-        etcd::find_starts(&mut log);
-    }
-    clock::sort(&mut log, &mut draft);
-    match dialect.form {
-        Form::StateReports => state_reports::name_authors(&mut log),
-        Form::HashicorpLog => hashicorp::complete(&mut log)?,
-        _ => {}
-    }
-    groups::keep_one(&mut log, &mut draft);
+    draft.is_exact = true;
     if dialect.form == Form::StateReports {
-        state_reports::keep_one_run(&mut log, &mut draft);
         state_reports::keep_changes(&mut log);
         add_states(&log, &mut draft);
         // Keep only the estimated states. The judge adds the states that replicas reported when the draft is
@@ -149,6 +149,98 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     }
     add_lines(log, failure, &mut draft);
     Ok(Some(draft))
+}
+
+/// A file that was just added to a log, with the indexes of its first line and its first writer.
+#[derive(Clone, Copy)]
+struct Added<'a> {
+    file: &'a Text<'a>,
+    first_line: usize,
+    first_writer: usize,
+}
+
+/// If a file is the output of `go test`, keeps only the test that matters most in the log, and returns its failure.
+/// The file's other tests move to `other_tests`.
+fn keep_chosen_test<'a>(
+    log: &mut Log<'a>,
+    Added {
+        file,
+        first_line,
+        first_writer,
+    }: Added<'a>,
+    other_tests: &mut Vec<OtherTest<'a>>,
+    draft: &mut Draft,
+) -> Option<TestFailure<'a>> {
+    let tests = prose::numbered_tests(&file.body);
+    if tests.is_empty() {
+        return None;
+    }
+    for writer in &mut log.writers[first_writer..] {
+        writer.has_tests = true;
+    }
+    let mut lines = log.lines.split_off(first_line).into_iter().peekable();
+    let mut earlier_terms = BTreeMap::new();
+    let others_before = other_tests.len();
+    let mut chosen_name = None;
+    let mut failure = None;
+    for test in tests {
+        let is_own = |line: &Line| line.number <= *test.lines.end();
+        let mut own: Vec<Line> = iter::from_fn(|| lines.next_if(is_own)).collect();
+        parts::mark_late_lines(&mut own, &mut earlier_terms);
+        if !test.is_chosen {
+            other_tests.push(OtherTest {
+                log: log.part(own),
+                file,
+                name: test.name,
+            });
+            continue;
+        }
+        log.lines.append(&mut own);
+        chosen_name = test.name;
+        failure = test.failure.map(|failure| TestFailure {
+            file: &file.name,
+            number: failure.number,
+            title: failure.title,
+            what: failure.what,
+        });
+    }
+    // These lines may be of a test whose title is cut off.
+    let mut rest: Vec<Line> = lines.collect();
+    if !rest.is_empty() {
+        parts::mark_late_lines(&mut rest, &mut earlier_terms);
+        other_tests.push(OtherTest {
+            log: log.part(rest),
+            file,
+            name: None,
+        });
+    }
+    if other_tests.len() > others_before {
+        note_test(file, chosen_name, draft);
+    }
+    failure
+}
+
+fn note_test(file: &Text, name: Option<&str>, draft: &mut Draft) {
+    let name = name.map_or_else(String::new, |name| format!(": {}", short(name)));
+    draft.note(format!(
+        "Only the part of {} that was taken for one test is shown{name}.",
+        file.file_name()
+    ));
+}
+
+/// Sorts the lines of a test, checks them against Raft's rules, and keeps the group or the run to show.
+fn examine(log: &mut Log, draft: &mut Draft) -> Result<(), ImportError> {
+    if draft.form == Form::EtcdLog {
+        etcd::find_starts(log);
+    }
+    clock::sort(log, draft);
+    match draft.form {
+        Form::StateReports => state_reports::name_authors(log),
+        Form::HashicorpLog => hashicorp::complete(log)?,
+        _ => {}
+    }
+    groups::keep_one(log, draft);
+    Ok(())
 }
 
 /// Removes the statements that a second file repeats, as when a log is given both alone and merged with others.

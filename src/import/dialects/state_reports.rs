@@ -13,9 +13,11 @@ use raftarium_judge::run::{Clock, FaultKind, Role, Run, State};
 use serde_json::{Deserializer, Value};
 
 use super::lines::{self, Log, StatedLine};
+use super::parts;
 use super::statement::{Event, Statement, group_of};
-use crate::draft::Draft;
-use crate::text::{number, short};
+use crate::draft::{Draft, Rules};
+use crate::finish::NODES_MAX;
+use crate::text::{natural, number, short};
 use crate::trace::role;
 use crate::{Form, ImportError};
 
@@ -145,44 +147,36 @@ pub(super) fn name_authors(log: &mut Log) {
     }
 }
 
-/// Drops all lines before the last run, if the log seems to hold several. A new run begins where most
-/// replicas fall back to lower terms together.
-pub(super) fn keep_one_run(log: &mut Log, draft: &mut Draft) {
-    let mut beginnings = vec![0];
-    let (mut terms, mut fallen) = (BTreeMap::new(), BTreeMap::new());
-    for (index, line) in log.lines.iter().enumerate() {
-        let Some(Statement {
-            author,
-            term: Some(term),
-            ..
-        }) = line.statement.as_deref()
-        else {
-            continue;
-        };
-        match terms.insert(author, *term) {
-            Some(before) if *term < before => {
-                fallen.entry(author).or_insert(index);
-            }
-            // If a replica reports again without its term having fallen, this is still the same run, so
-            // forget the falls seen so far.
-            Some(_) if !fallen.contains_key(author) => fallen.clear(),
-            _ => {}
+/// Returns the title of the first rule that some of a log's state reports break.
+pub(super) fn broken_rule(log: &Log, part: &[usize]) -> Option<String> {
+    let reports = parts::statements(log, part).map(|(_, stated)| stated);
+    let names = reports.clone().flat_map(|report| {
+        report
+            .statement
+            .author
+            .iter()
+            .chain(&report.statement.peers)
+    });
+    let names: BTreeSet<&String> = names.collect();
+    let mut names: Vec<String> = names.into_iter().map(|name| short(name)).collect();
+    names.sort_by(|one, other| natural(one).cmp(&natural(other)));
+    if names.len() > NODES_MAX {
+        return Some(format!("a cluster has more than {NODES_MAX} replicas"));
+    }
+    let mut commits = vec![0; names.len()];
+    let mut recorder = Recorder::new(names.clone(), Vec::new());
+    for StatedLine { line, statement } in reports {
+        let author = short(statement.author.as_ref()?);
+        let node = names.iter().position(|name| *name == author)?;
+        if split(&line.text).is_some_and(|report| has_restarted(&report.json, &mut commits[node])) {
+            recorder.restarted(node, line.at_us);
         }
-        if fallen.len() > 1 && fallen.len() * 2 > terms.len() {
-            beginnings.extend(fallen.values().min());
-            terms.clear();
-            fallen.clear();
+        recorder.line(node, line.at_us, &line.text);
+        if let Some(failure) = recorder.run.failure.take() {
+            return Some(failure.title);
         }
     }
-    if beginnings.len() == 1 {
-        return;
-    }
-    log.lines.drain(..beginnings[beginnings.len() - 1]);
-    draft.note(format!(
-        "Most replicas go back to lower terms together: either the log has several runs, or the \
-         replicas don't save their term. Only the last of {} parts is shown and judged.",
-        beginnings.len()
-    ));
+    None
 }
 
 /// Marks each state report that changes its replica's role or term as a role change, and all others as
@@ -264,18 +258,17 @@ pub(crate) fn judge(draft: &mut Draft) -> Result<(), ImportError> {
                 failure.what
             ));
         }
-        Some(failure) if draft.form == Form::StateReports && !draft.is_exact => {
-            draft.run.note(&format!(
-                "A rule seems broken: {}. But servers of an earlier test may have written some of \
-                 these lines; run this test alone.",
-                failure.what
-            ));
+        Some(failure) if matches!(draft.rules, Rules::InDoubt(_)) => {
+            draft.caveat(format!("Read as one run of one cluster, {}.", failure.what));
             None
         }
         other => other,
     };
     recorder.settle(u64::MAX);
-    if let Some(failure) = recorder.run.failure.take().filter(|_| broken.is_none()) {
+    if broken.is_none()
+        && draft.rules == Rules::Kept
+        && let Some(failure) = recorder.run.failure.take()
+    {
         draft.note(format!(
             "If these replicas are the whole cluster and their logs are complete, a rule is \
              broken: {}.",

@@ -16,7 +16,7 @@ use crate::{Form, Reading};
 
 #[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
 pub(crate) fn read(texts: &[Text]) -> Reading {
-    let mut files: Vec<(&Text, Vec<&str>)> = texts
+    let files: Vec<(&Text, Vec<&str>)> = texts
         .iter()
         .filter_map(|it| Some((it, records(&it.body)?)))
         .collect();
@@ -24,17 +24,21 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
         return Ok(None);
     }
     // A folder may hold the traces of many tests. If several files each show a new cluster starting, read
-    // only the first of those.
-    if files.len() > 1
-        && let Some(first) = files
-            .iter()
-            .position(|(_, records)| founds_cluster(records))
-        && files[first + 1..]
-            .iter()
-            .any(|(_, records)| founds_cluster(records))
-    {
-        files = vec![files.swap_remove(first)];
+    // only the first of those with the worst verdict.
+    let clusters = files.chunks(1).filter(|file| founds_cluster(&file[0].1));
+    let mut shown = &files[..];
+    if files.len() > 1 && clusters.clone().nth(1).is_some() {
+        let rank = |test: &&[(&Text, Vec<&str>)]| {
+            let run = draft_of(test).finish().unwrap_or_default();
+            (run.failure.is_none(), !run.undecided)
+        };
+        shown = clusters.min_by_key(rank).unwrap_or(shown);
     }
+    Ok(Some(draft_of(shown)))
+}
+
+/// Reads the records of these files as one run.
+fn draft_of<'a>(files: &[(&'a Text<'a>, Vec<&'a str>)]) -> Draft {
     let mut trace = Trace {
         draft: Draft::new(Form::EtcdTrace, files.iter().map(|&(file, _)| file)),
         traffic: Traffic::default(),
@@ -46,7 +50,7 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
         .iter()
         .find_map(|(_, records)| super::zone_us(records.first()?));
     let (mut all, mut latest_us) = (Vec::new(), BTreeMap::new());
-    for (_, records) in &files {
+    for (_, records) in files {
         let stamps: Vec<_> = records.iter().map(|it| super::stamp(it)).collect();
         let mut times = super::times(&mut trace.draft, &stamps);
         // Never let a member's times decrease, so that its events stay in order even if its clock steps back,
@@ -76,7 +80,7 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
             None => trace.draft.line(None, at_us, record),
         }
     }
-    Ok(Some(trace.finish(has_one_clock)))
+    trace.finish(has_one_clock)
 }
 
 /// True if a trace file shows a new cluster starting: it has events of several members before the first
@@ -229,10 +233,10 @@ impl<'a> Trace<'a> {
         // A fall back to term 0 or 1 is not an ordinary crash, which may lose the newest terms but hardly all
         // of them.
         if !is_starting && event.term <= 1 && event.term < self.draft.state(node).term {
-            self.draft.is_exact = false;
+            self.draft.rerun_us.get_or_insert(at_us);
             self.draft.note(
                 "A member begins again from its first term: it has lost its disk, or these are \
-                 several runs. So the trace is not checked against Raft's rules.",
+                 several runs.",
             );
         }
         let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));

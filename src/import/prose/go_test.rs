@@ -236,39 +236,39 @@ fn past_unended(line: &str) -> &str {
     &line[place.unwrap_or(0)..]
 }
 
-/// The test that matters in the output of `go test`: the first that failed, or else the last.
-pub(crate) struct ChosenTest {
+/// A test in the output of `go test`.
+pub(crate) struct NumberedTest<'a> {
+    pub(crate) name: Option<&'a str>,
     /// The numbers of the test's lines, counted from 1.
     pub(crate) lines: std::ops::RangeInclusive<usize>,
-    /// True if another test ran before this one. The earlier test's servers may still write lines.
-    pub(crate) is_later: bool,
+    /// True for the test that matters most: the first that failed, or else the last.
+    pub(crate) is_chosen: bool,
     /// The failure, if the test failed.
     pub(crate) failure: Option<TestFailure>,
 }
 
-/// Returns the first test that failed, or else the last test. Returns `None` if the log names no test.
-pub(crate) fn chosen_test(log: &str) -> Option<ChosenTest> {
+/// Returns the tests of a log, or none if the log does not name the test that matters most.
+pub(crate) fn numbered_tests(log: &str) -> Vec<NumberedTest<'_>> {
     let tests = tests(log);
-    let test = tests
-        .iter()
-        .find(|test| test.failed_at.is_some())
-        .or(tests.last())?;
-    test.name?;
-    let number = |line: &&str| {
-        log[..line.as_ptr().addr() - log.as_ptr().addr()]
-            .matches('\n')
-            .count()
-            + 1
-    };
-    let failure = test.failure().map(|failure| TestFailure {
-        number: number(&test.lines[failure.number]),
-        ..failure
+    let failed = tests.iter().position(|test| test.failed_at.is_some());
+    let chosen = failed.unwrap_or(tests.len() - 1);
+    if tests[chosen].name.is_none() {
+        return Vec::new();
+    }
+    let starts: Vec<usize> = log.lines().map(|line| line.as_ptr().addr()).collect();
+    let number = |line: &&str| starts.partition_point(|&start| start <= line.as_ptr().addr());
+    let numbered = tests.iter().enumerate().filter_map(|(place, test)| {
+        Some(NumberedTest {
+            name: test.name,
+            lines: number(test.lines.first()?)..=number(test.lines.last()?),
+            is_chosen: place == chosen,
+            failure: test.failure().map(|failure| TestFailure {
+                number: number(&test.lines[failure.number]),
+                ..failure
+            }),
+        })
     });
-    Some(ChosenTest {
-        lines: number(test.lines.first()?)..=number(test.lines.last()?),
-        is_later: test.is_later,
-        failure,
-    })
+    numbered.collect()
 }
 
 /// Returns the file's name in a line such as `info: wrote history visualization to /tmp/porcupine-1.html`.

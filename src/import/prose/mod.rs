@@ -30,7 +30,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use calls::{Call, Step};
 use claims::Claim;
 pub(super) use files::read;
-pub(super) use go_test::{chosen_test, page_named};
+pub(super) use go_test::{numbered_tests, page_named};
 pub(super) use output::Output;
 pub(super) use reigns::Reign;
 pub(super) use thresholds::SERVERS_MAX;

@@ -23,7 +23,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let mut rows = Rows::default();
     for file in &files {
         file.check_encoding()?;
-        rows.read(&file.name, &file.body)
+        rows.read(&file.name, &file.body, file.is_table)
             .map_err(|error| match error {
                 HistoryError::Malformed { line, fault, .. } => {
                     with_sample(file, &format!("line {line}: {}", short(&fault)))

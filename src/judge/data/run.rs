@@ -186,7 +186,7 @@ impl Run {
     }
 
     /// Makes the run decided, if it has a failure. A wrong answer counts whatever else was in doubt.
-    pub(crate) fn prefer_failure(&mut self) {
+    pub fn prefer_failure(&mut self) {
         if self.failure.is_some() {
             (self.undecided, self.why_undecided, self.doubt) = (false, None, None);
         }

@@ -90,6 +90,79 @@ fn an_assumed_initial_value_is_stated_and_can_be_replaced() {
     assert!(!said.contains("assumed"), "{said}");
 }
 
+/// Returns events in EDN, in which one process writes 1 and then reads. `end` completes the read.
+fn write_and_read(end: &str) -> String {
+    let events = [
+        ":invoke :f :write :value 1",
+        ":ok :f :write :value 1",
+        ":invoke :f :read",
+        end,
+    ];
+    events
+        .map(|event| format!("{{:process 0 :type {event}}}\n"))
+        .concat()
+}
+
+#[test]
+fn a_read_of_nil_after_a_write_is_undecided_until_the_initial_value_is_stated() {
+    let lost = write_and_read(":ok :f :read :value nil");
+    let (status, said, _) = judge(&[], &lost);
+    assert_eq!(status, Some(3), "{said}");
+    assert!(
+        said.contains("line 4") && said.contains("--initial"),
+        "{said}"
+    );
+    let said: Json = judge(&["--json"], &lost).1.parse().expect("it is JSON");
+    assert!(said["verdict"] == "undecided" && said["why_undecided"].is_string());
+
+    assert_eq!(judge(&["--initial", "nil"], &lost).0, Some(1));
+    assert_eq!(judge(&["--initial", "0"], &lost).0, Some(0));
+    assert_eq!(judge(&[], &format!("{{:initial 0}}\n{lost}")).0, Some(0));
+    let lines: Vec<&str> = lost.lines().collect();
+    let read_first = [&lines[2..], &lines[..2]].concat().join("\n");
+    assert_eq!(judge(&[], &read_first).0, Some(0));
+}
+
+#[test]
+fn maelstroms_missing_key_after_a_write_is_a_wrong_answer() {
+    for (error, expected) in [("key-does-not-exist", 1), ("temporarily-unavailable", 0)] {
+        let text = write_and_read(&format!(":fail :f :read :error [:{error} \"no\"]"));
+        let (status, said, _) = judge(&[], &text);
+        assert_eq!(status, Some(expected), "{said}");
+    }
+}
+
+#[test]
+fn a_table_that_passes_only_if_differently_spelled_writes_are_equal_is_undecided() {
+    for (first, second, read, expected) in [
+        ("1.1", "1.10", "1.1", 3),
+        ("1.0", "1", "1.0", 3),
+        ("1.1", "1.10", "1.10", 0),
+        ("1.10", "1.10", "1.1", 0),
+        ("2", "1", "1.0", 0),
+        ("1.1", "1.2", "1.1", 1),
+    ] {
+        let rows = format!(
+            "client,op,key,value,start,end\na,put,v,{first},0,1\na,put,v,{second},2,3\nb,get,v,{read},4,5"
+        );
+        let swap = format!(
+            "client,op,key,from,to,swapped,start,end\na,put,v,,{first},,0,1\na,put,v,,{second},,2,3\nb,cas,v,{read},7,true,4,5"
+        );
+        let events = format!(
+            "process,type,f,value\n0,invoke,write,{first}\n0,ok,write,\n0,invoke,cas,\"[{first},{second}]\"\n0,ok,cas,\n0,invoke,read,\n0,ok,read,{read}"
+        );
+        for text in [rows.replace(',', ";").replace('.', ","), rows, swap, events] {
+            let (status, said, _) = judge(&[], &text);
+            assert_eq!(status, Some(expected), "{text}\n{said}");
+            assert_eq!(said.contains("JSON"), expected == 3, "{said}");
+        }
+    }
+    let json = r#"{"client": 0, "op": "put", "key": "v", "value": 1.1, "start": 0, "end": 1}
+        {"client": 0, "op": "put", "key": "v", "value": 1.10, "start": 2, "end": 3}
+        {"client": 0, "op": "get", "key": "v", "value": 1.1, "start": 4, "end": 5}"#;
+    assert_eq!(judge(&[], json).0, Some(0));
+}
+
 /// An empty history must be an error, or a log that was never written would pass as linearizable.
 #[test]
 fn a_history_without_operations_is_nothing_to_check() {

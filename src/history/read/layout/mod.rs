@@ -32,6 +32,11 @@ pub fn to_json(text: &str) -> Result<Option<String>, HistoryError> {
     Ok(unwrapped.or(translated).or(unfenced))
 }
 
+/// True if [`to_json`] reads a text as a CSV table.
+pub fn is_table(text: &str) -> bool {
+    table::header(unfenced(text).as_deref().unwrap_or(text)).is_some()
+}
+
 /// Returns the content of a Markdown fence that surrounds the whole text, or `None` if there is no such
 /// fence. Blank lines are put before the content, so that its line numbers stay the same.
 fn unfenced(text: &str) -> Option<String> {
@@ -46,9 +51,16 @@ fn unfenced(text: &str) -> Option<String> {
     Some("\n".repeat(blank_lines + 1) + content)
 }
 
+/// A history's text, ready to be parsed.
+pub(super) struct Readable<'a> {
+    pub(super) source: Box<dyn Read + 'a>,
+    /// True if the text was converted from a table.
+    pub(super) is_table: bool,
+}
+
 /// Wraps a history's input stream so that it can be parsed. Decodes it, turns line ends of CR alone into
 /// LF, and converts layouts such as CSV to JSON. Compressed files are rejected.
-pub(super) fn readable<'a>(mut source: impl Read + 'a) -> Result<Box<dyn Read + 'a>, HistoryError> {
+pub(super) fn readable<'a>(mut source: impl Read + 'a) -> Result<Readable<'a>, HistoryError> {
     let encoded = head_of(&mut source)?;
     if let Some(format) = packed_format(&encoded) {
         let cause = format!("this file is packed as {format}; unpack it first");
@@ -66,6 +78,7 @@ pub(super) fn readable<'a>(mut source: impl Read + 'a) -> Result<Box<dyn Read + 
         || table::header(head).is_some()
         || python::is_history(head)
         || wrapper::may_begin(head);
+    let mut was_table = false;
     if needs_conversion {
         source
             .by_ref()
@@ -79,9 +92,13 @@ pub(super) fn readable<'a>(mut source: impl Read + 'a) -> Result<Box<dyn Read + 
             return Err(io::Error::new(io::ErrorKind::InvalidData, cause).into());
         }
         let text = String::from_utf8(bytes).map_err(|_| io::Error::from(NotTextError))?;
+        was_table = is_table(&text);
         bytes = to_json(&text)?.unwrap_or(text).into_bytes();
     }
-    Ok(Box::new(Cursor::new(bytes).chain(source)))
+    Ok(Readable {
+        source: Box::new(Cursor::new(bytes).chain(source)),
+        is_table: was_table,
+    })
 }
 
 fn head_of(source: impl Read) -> io::Result<Vec<u8>> {

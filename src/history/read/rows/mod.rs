@@ -11,7 +11,7 @@ use raftarium_input::time;
 use super::scan::{Found, Syntax};
 use super::{HistoryError, Place, ReadError, Text, check_limits};
 use crate::{Answer, Completion, History, Initial, Operation, Record, Value};
-use row::{Call, Row};
+use row::{Call, Row, Spelling};
 pub(super) use row::{is_key_field, is_value_field};
 
 /// The rows of one or more files. They may be in any order, so all are held until the last is read.
@@ -30,6 +30,8 @@ pub struct Rows {
 struct PlacedCall {
     place: Place,
     call: Call,
+    /// The spelling of the values, if the row is from a table.
+    spelling: Option<Box<Spelling>>,
 }
 
 impl Rows {
@@ -64,21 +66,20 @@ impl Rows {
         Self::missing_fields(text).is_some_and(|missing| missing.len() <= 1)
     }
 
-    /// Adds the rows of the file with this name.
+    /// Adds the rows of the file with this name. `is_table` is true if the text was converted from a table.
     ///
     /// # Errors
     /// The first malformed row. No row is skipped: without one write, a correct read would look wrong.
-    pub fn read(&mut self, name: &str, text: &str) -> Result<(), HistoryError> {
-        self.read_from(
-            name,
-            &mut Text::new(text.as_bytes(), History::EVENT_BYTES_MAX),
-        )
+    pub fn read(&mut self, name: &str, text: &str, is_table: bool) -> Result<(), HistoryError> {
+        let text = &mut Text::new(text.as_bytes(), History::EVENT_BYTES_MAX);
+        self.read_from(name, text, is_table)
     }
 
     pub(super) fn read_from(
         &mut self,
         name: &str,
         text: &mut Text<impl Read>,
+        is_table: bool,
     ) -> Result<(), HistoryError> {
         loop {
             text.pass_blanks(Syntax::Json)?;
@@ -96,13 +97,19 @@ impl Rows {
             };
             let place = text.place;
             let object = super::utf_8(&text.rest()[..end]).map_err(|error| place.error(error))?;
-            let added = self.add(place, object, name);
+            let added = self.add(place, object, name, is_table);
             added.map_err(|error| place.error(ReadError::of_event(error)))?;
             text.pass_event(end);
         }
     }
 
-    fn add(&mut self, place: Place, object: &str, file: &str) -> Result<(), String> {
+    fn add(
+        &mut self,
+        place: Place,
+        object: &str,
+        file: &str,
+        is_table: bool,
+    ) -> Result<(), String> {
         let mut row = Row::of(object)?;
         if let Some(initial) = row.initial() {
             self.initial = Some(super::initial(initial.json)?);
@@ -122,7 +129,12 @@ impl Rows {
                 "its client also appears in {other}; give only the files of one run"
             ));
         }
-        self.calls.push(PlacedCall { place, call });
+        let spelling = is_table.then(|| Box::new(row.spelling()));
+        self.calls.push(PlacedCall {
+            place,
+            call,
+            spelling,
+        });
         self.held_bytes += size_of::<PlacedCall>() + size_of::<Record>() + object.len();
         check_limits(2 * self.calls.len(), self.held_bytes).map_err(|error| error.what)?;
         for field in row.relevant_fields() {
@@ -154,7 +166,15 @@ impl Rows {
         }
         // Equal times don't show what came first, so calls go before ends, and the operations overlap.
         events.sort_by_key(|&(at, is_end, ..)| (at, is_end));
-        for (step, (at, is_end, process, PlacedCall { place, call })) in (1..).zip(events) {
+        for (step, (at, is_end, process, row)) in (1..).zip(events) {
+            let PlacedCall {
+                place,
+                call,
+                spelling,
+            } = row;
+            let index = history
+                .open_place(process)
+                .unwrap_or(history.records().len());
             let place = history.place(place.line, place.column_if_shared());
             let added = match &call.operation {
                 _ if is_end => history.end_at(place, process, call.outcome.clone()),
@@ -167,6 +187,9 @@ impl Rows {
                 other => history.invoke_at(place, process, call.key.clone(), other.clone()),
             };
             added.expect("each operation is a process of its own, and ends after its start");
+            if let Some(Spelling { written, seen }) = spelling.as_deref() {
+                history.note_spelling(index, written.as_deref(), seen.as_deref());
+            }
             let us = call.unit_ns.map_or(step * time::STEP_US, |ns| {
                 u64::try_from(at.as_nanos() * u128::from(ns) / 1_000_000_000_000)
                     .unwrap_or(u64::MAX)

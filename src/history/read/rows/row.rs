@@ -64,6 +64,12 @@ pub(super) struct Call {
     pub(super) unit_ns: Option<u32>,
 }
 
+/// The JSON of the value that a row writes, and of the value that it reads or expects.
+pub(super) struct Spelling {
+    pub(super) written: Option<Box<str>>,
+    pub(super) seen: Option<Box<str>>,
+}
+
 #[derive(Clone)]
 pub(super) struct Field<'a> {
     pub(super) name: String,
@@ -135,6 +141,21 @@ impl<'a> Row<'a> {
     pub(super) fn relevant_fields(self) -> impl Iterator<Item = Field<'a>> {
         let fields = self.0.into_iter();
         fields.filter(|it| it.meaning.is_some() || !it.is_empty())
+    }
+
+    /// Returns the spelling of the values that [`Row::call`] has read.
+    pub(super) fn spelling(&self) -> Spelling {
+        let json = |column: Column| {
+            let field = self
+                .0
+                .iter()
+                .find(|field| field.meaning == Some(column.meaning));
+            field.map(|field| field.json.into())
+        };
+        Spelling {
+            written: json(WRITTEN),
+            seen: json(READ).or_else(|| json(EXPECTED)),
+        }
     }
 
     fn place(&self, column: Column) -> Option<usize> {

@@ -71,7 +71,7 @@ fn events_with_the_fields_of_a_row_are_still_events() {
 }
 
 #[test]
-fn errors_are_answers_and_a_last_line_may_be_cut_off_only_by_option() {
+fn errors_are_answers_and_a_last_line_may_be_cut_off_only_on_request() {
     let whole = "{:process 0 :type :invoke :f :write :value 1 :time 1000000}
         {:process 0 :type :ok :f :write :value 1 :time 2000000}
         {:process 1 :type :invoke :f :read :time 3000000}
@@ -86,18 +86,16 @@ fn errors_are_answers_and_a_last_line_may_be_cut_off_only_by_option() {
     assert!(plain(&cut).is_err());
 
     let options = ReadOptions {
-        errors_are_answers: true,
         may_be_cut_off: true,
+        ..ReadOptions::default()
     };
     let transcript = Transcript::read(&cut, options);
-    assert!(transcript.has_times && transcript.is_cut_off && transcript.has_errors_as_answers);
+    assert!(transcript.has_times && transcript.is_cut_off);
     let end = transcript.calls[1].ended.expect("the read has ended");
     assert_eq!((end.at_us, end.error), (4000, "[:key-does-not-exist nil]"));
-    let verdict = transcript
-        .history
-        .expect("only its last line is cut off")
-        .check(1000);
-    assert!(matches!(verdict, Verdict::NotLinearizable(_)));
+    let mut history = transcript.history.expect("only its last line is cut off");
+    assert!(history.take_errors_as_answers(|| true));
+    assert!(matches!(history.check(1000), Verdict::NotLinearizable(_)));
 }
 
 #[test]

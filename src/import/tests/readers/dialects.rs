@@ -7,6 +7,7 @@ use raftarium_judge::Run;
 use raftarium_judge::run::Role;
 use serde_json::json;
 
+use super::guesses::doubt;
 use super::{file, read, read_all};
 
 /// A line: its millisecond, its member from 1 to 3, and its text.
@@ -336,7 +337,7 @@ fn a_reign_does_not_reach_into_a_later_run() {
     ];
     let run = read(Form::EtcdLog, &joined(&[&ETCD[..4], &later].concat(), zap));
     assert_eq!(reigns(&run), ["a1 2 10..10", "b2 2 55000.."]);
-    assert!(has_note(&run, "The log may have several runs"));
+    assert!(doubt(&run).contains("one file for each run"));
 }
 
 #[test]
@@ -369,7 +370,7 @@ fn raft_rs_is_read_in_the_forms_of_its_loggers() {
 }
 
 /// Returns the lines of an election, each followed by `tag`.
-fn election(second: u64, [winner, voter]: [&str; 2], term: u64, tag: &str) -> String {
+pub(super) fn election(second: u64, [winner, voter]: [&str; 2], term: u64, tag: &str) -> String {
     let mut log = String::new();
     for text in [
         format!("{winner} became candidate at term {term}"),

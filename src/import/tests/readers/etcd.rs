@@ -6,6 +6,7 @@ use raftarium_judge::Run;
 use raftarium_judge::run::{FaultKind, Lost};
 use serde_json::{Value, json};
 
+use super::guesses::doubt;
 use super::{failure, file, lost, read_all};
 
 /// Returns a trace event of a cluster in which member 1 leads term 2.
@@ -140,6 +141,36 @@ fn a_restart_is_no_lost_disk_and_hides_no_second_leader() {
     let run = run(vec![early("InitState"), early("ApplyConfChange"), leads]);
     assert_eq!(failure(&run), "1 and 2 both led in term 2");
     assert!(run.states.iter().all(|it| it.term == 2));
+}
+
+#[test]
+fn a_second_leader_is_in_doubt_only_after_a_member_has_begun_again() {
+    let begins = |ms| with(event(ms, "Ready", 2), "state", json!({"term": 1}));
+    let leads = with(event(9, "BecomeLeader", 2), "role", json!("StateLeader"));
+    assert!(doubt(&run(vec![begins(5), leads.clone()])).contains("one file for each run"));
+    assert_eq!(
+        failure(&run(vec![leads, begins(20)])),
+        "1 and 2 both led in term 2"
+    );
+}
+
+#[test]
+fn of_a_folder_of_traces_the_one_that_fails_is_shown() {
+    let trace = |name, second_role| {
+        let starts = |id| {
+            let follows = with(event(0, "Ready", id), "role", json!("StateFollower"));
+            with(follows, "state", json!({"term": 1}))
+        };
+        let second = with(event(9, "Ready", 2), "role", json!(second_role));
+        let events = [starts(1), starts(2), event(5, "BecomeLeader", 1), second];
+        file(name, events.map(|event| event.to_string()).join("\n"))
+    };
+    let files = [trace("a", "StateFollower"), trace("b", "StateLeader")];
+    let run = read_all(Form::EtcdTrace, &files);
+    assert_eq!(
+        (&*run.source, failure(&run)),
+        ("b", "1 and 2 both led in term 2")
+    );
 }
 
 #[test]

@@ -6,6 +6,7 @@
 mod beside;
 mod dialects;
 mod etcd;
+mod guesses;
 mod lines;
 mod maelstrom;
 mod misreadings;

@@ -113,7 +113,7 @@ fn a_second_run_in_the_file_is_not_taken_for_lost_terms() {
     let fresh = |node| (30, node, json!({"term": 0, "role": "follower", "log": []}));
     let run = with(&[fresh("n1"), fresh("n2"), fresh("n3")]);
     assert_eq!(failure(&run), "");
-    assert!(has_note(&run, "Only the last of 2 parts"));
+    assert!(run.undecided);
     assert!(failure(&with(&[fresh("n3")])).contains("term 0"));
 }
 

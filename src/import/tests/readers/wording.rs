@@ -229,7 +229,7 @@ fn terms_that_repeat_or_fall_leave_only_text() {
         assert_eq!(leaders(&run).len(), count, "{second}");
         assert_eq!(run.messages.is_empty(), count == 0);
         assert_eq!(notes.contains("repeat or fall"), count == 0);
-        assert!(run.failure.is_none() && !notes.contains("Election Safety"));
+        assert!(run.failure.is_none() && !run.undecided);
     }
 }
 

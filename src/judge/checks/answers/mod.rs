@@ -25,7 +25,7 @@ use crate::data::run::{self, Outcome, Run};
 use crate::short;
 
 /// The maximum number of steps in the search for a linearization of one key's operations.
-const STEPS_MAX: u64 = 5_000_000;
+pub const STEPS_MAX: u64 = 5_000_000;
 
 /// The time of an event in a history, and the replica involved.
 #[derive(Clone, Copy, Debug)]
