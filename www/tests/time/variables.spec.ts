@@ -183,6 +183,7 @@ test("the help's variables leave R2, and the messages on their way to it, in sig
   for (const [width, height] of [
     [1280, 800],
     [390, 844],
+    [360, 640],
   ] as const) {
     await page.setViewportSize({ width, height });
     await openHelp(cluster, "Explore");

@@ -42,7 +42,7 @@ const HEIGHT_STEP = 60;
 /** The greatest distance from a menu to its subject. */
 export const REACH = 40;
 /** The cost of each pixel that a menu covers or hides, and of each pixel of distance to its subject. */
-const COST = { replica: 3, link: 0.25, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
+const COST = { replica: 3, link: 2, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
 /** The radius of a message on its link. */
 const MESSAGE_RADIUS = 16;
 const DOT_SPACING = 6;
