@@ -165,6 +165,21 @@ test(
 );
 
 test(
+  "a visit to the laboratory carries no answer into another sitting",
+  withLearner((learner) => {
+    const { guide, controller } = learner;
+    learner.open("exam-before.25");
+    answer(learner, false);
+    guide.close();
+    controller.open("first-election");
+    guide.open();
+    learner.open("exam-after.25");
+    expect(guide.school.progress.answers("after")).toEqual([]);
+    expect(learner.state.chosen).toEqual([]);
+  }),
+);
+
+test(
   "without answers, a question can be answered again until the result is shown",
   withLearner((learner) => {
     const first = () => learner.guide.school.progress.answers("before")[0];

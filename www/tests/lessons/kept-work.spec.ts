@@ -66,6 +66,22 @@ test(
 );
 
 test(
+  "an attempt from before the visit is not taken up after another part of the lessons",
+  withLearner((learner) => {
+    const { guide, controller } = learner;
+    learner.open("lesson-3.5");
+    learner.play(...learner.solution);
+    guide.close();
+    controller.open("first-election");
+    guide.open();
+    guide.school.progress.forget();
+    learner.open("lesson-3");
+    learner.open("lesson-3.5");
+    expect([learner.state.made, learner.state.solved]).toEqual([[], false]);
+  }),
+);
+
+test(
   "a file moves a learner on, and never back",
   withLearner((learner) => {
     const { school } = learner.guide;

@@ -39,7 +39,7 @@ export class Guide implements GuideListener {
   /** The step that the next lesson begins with, and that lesson's place among the lessons. */
   #first = 0;
   #place: Place | undefined;
-  /** The attempt that was under way when the guide closed. It is taken up when its step is opened again. */
+  /** The attempt that was under way when the guide closed. It is taken up if the lessons go on at its step. */
   #left: { readonly source: unknown; readonly attempt: Standing } | undefined;
   /** The student's work, if the lesson is an exercise. */
   readonly homework: Homework;
@@ -91,7 +91,10 @@ export class Guide implements GuideListener {
 
   /** Stops guiding. The world stays at the shown moment. */
   close(): void {
-    const attempt = this.#open && !this.#state?.exercise && this.#attempt.standing;
+    const { exercise, place, guessed } = this.#state ?? {};
+    // An answer of the exam is in the progress. Taken up, it could count in another sitting.
+    const isRecorded = exercise || (guessed && place?.chapter === EXAM);
+    const attempt = this.#open && !isRecorded && this.#attempt.standing;
     if (attempt) {
       this.#left = { source: this.#controller.source, attempt };
     }
@@ -138,6 +141,9 @@ export class Guide implements GuideListener {
       this.show(first);
       this.#attempt.takeUp(left.attempt);
       return;
+    }
+    if (place) {
+      this.#left = undefined;
     }
     // A step that begins at its own moment has nothing to play.
     if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
