@@ -129,6 +129,18 @@ test("a link says that it has added progress, which can be undone, and another t
   await other.page().close();
 });
 
+test("“Undo” after “Forget” keeps what another tab has added since", async ({ page, context }) => {
+  const cluster = await openScreen(page, "#learn.progress____d2");
+  await expect(cluster.locator(".keeping output")).toHaveText(/was added/);
+  await press(cluster, "Forget");
+  await expect(cluster.getByText("0 of 10 done")).toBeVisible();
+  const other = await openScreen(await context.newPage(), "#learn.progress____d4");
+  await expect(cluster.getByText("1 of 10 done")).toBeVisible();
+  await other.page().close();
+  await press(cluster, "Undo");
+  await expect(cluster.getByText("2 of 10 done")).toBeVisible();
+});
+
 test(
   "a shown solution of a lesson's last task says that it does not count",
   withLearner((learner) => {

@@ -219,9 +219,9 @@ export class Progress {
     return this.#hasSkippedAnswers;
   }
 
-  /** If the latest change came from a file or a link, the progress before it, for `restore`. */
-  get beforeAdding(): string | undefined {
-    return this.#beforeAdding;
+  /** True if the latest change came from a file or a link. */
+  get hasAdded(): boolean {
+    return this.#beforeAdding !== undefined;
   }
 
   /** The content of a progress file. */
@@ -271,11 +271,19 @@ export class Progress {
     return this.#add(savedIn(text), isFurther);
   }
 
-  /** Replaces the progress with an earlier `text`. */
+  /** Brings back an earlier `text`, and keeps what another tab has added since. */
   restore(text: string): void {
-    this.#clear();
     this.#take(savedIn(text));
     this.#store();
+  }
+
+  /** Takes back the latest change, if it came from a file or a link. */
+  undoAdding(): void {
+    const text = this.#beforeAdding;
+    if (text !== undefined) {
+      this.#clear();
+      this.restore(text);
+    }
   }
 
   #add(saved: Saved | undefined, isFurther?: IsFurther): boolean {

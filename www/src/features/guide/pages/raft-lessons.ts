@@ -138,8 +138,8 @@ export class RaftLessons extends Part {
 
   /** Returns the controls that save, open and forget the progress. */
   #keeping() {
-    const { isKept, isEmpty, hasSkippedAnswers, beforeAdding } = this.#progress;
-    const said = this.said ?? (beforeAdding && words.progress_added);
+    const { isKept, isEmpty, hasSkippedAnswers, hasAdded } = this.#progress;
+    const said = this.said ?? (hasAdded && words.progress_added);
     const hasLinks = this.controller.sharing.base !== undefined;
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.forgotten !== undefined;
@@ -153,10 +153,10 @@ export class RaftLessons extends Part {
           ${words.open}
           <input class="unseen" type="file" accept=".json,application/json" @change=${this.#open} />
         </label>
-        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? () => this.#restore(this.forgotten) : this.#forget}>
+        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? this.#undo : this.#forget}>
           ${canUndo ? words.undo : words.forget}
         </button>
-        ${beforeAdding ? html`<button class="link" @click=${() => this.#restore(beforeAdding)}>${words.undo}</button>` : nothing}
+        ${hasAdded ? html`<button class="link" @click=${this.#undo}>${words.undo}</button>` : nothing}
       </p>
     </div>`;
   }
@@ -189,9 +189,13 @@ export class RaftLessons extends Part {
     this.said = words.forgotten;
   };
 
-  #restore(text = ""): void {
-    this.#progress.restore(text);
+  readonly #undo = () => {
+    if (this.forgotten === undefined) {
+      this.#progress.undoAdding();
+    } else {
+      this.#progress.restore(this.forgotten);
+    }
     this.forgotten = undefined;
     this.said = words.restored;
-  }
+  };
 }
