@@ -91,7 +91,7 @@ impl Leftovers<'_> {
         manifest: &CopyManifest,
         privacy: &mut PrivacyCheck,
     ) -> Result<Option<Fate>, AdapterError> {
-        let Some(origin) = manifest.origin(self.host, self.folder, file) else {
+        let Some(origin) = manifest.origin(self.host, self.folder, &self.sources.base, file) else {
             return Ok(Some(Fate::KeptWithoutSource));
         };
         // If even the folder around the notes is missing, they may have moved, or lie on a drive that is not mounted.

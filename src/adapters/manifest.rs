@@ -78,14 +78,21 @@ impl CopyManifest {
         })
     }
 
-    /// Returns a file's origin, if it is recorded. `folder` is the canonical path of the copy.
-    pub(super) fn origin(&self, host: &dyn Host, folder: &Path, relative: &Path) -> Option<Origin> {
+    /// Returns a file's origin, if it is recorded and its folders can be found. `folder` is the canonical path of the
+    /// copy, and `base` holds this run's notes.
+    pub(super) fn origin(
+        &self,
+        host: &dyn Host,
+        folder: &Path,
+        base: &Path,
+        relative: &Path,
+    ) -> Option<Origin> {
         let Entry::WithOrigin { source, root, .. } = self.entries.get(&key_of(relative))? else {
             return None;
         };
         Some(Origin {
-            source: with_real_names(host, &resolved(folder, source)?),
-            root: with_real_names(host, &resolved(folder, root)?),
+            source: with_real_names(host, &resolved(folder, source)?, base)?,
+            root: with_real_names(host, &resolved(folder, root)?, base)?,
         })
     }
 
@@ -204,15 +211,24 @@ fn alias(name: &OsStr) -> String {
 }
 
 /// Replaces each alias in a path. If no folder has that alias any more, the result does not exist either.
-fn with_real_names(host: &dyn Host, path: &Path) -> PathBuf {
+///
+/// A folder such as `/home` may forbid a listing. The result is then nothing, unless `base` has the name.
+fn with_real_names(host: &dyn Host, path: &Path, base: &Path) -> Option<PathBuf> {
     let mut real = PathBuf::new();
     for name in path {
-        let mut candidates = Vec::new();
-        if name.to_string_lossy().starts_with(ALIAS_MARK) {
-            candidates = host.names_in(&real).unwrap_or_default();
+        let has_alias = |other: &&OsStr| *name == *alias(other);
+        if !name.to_string_lossy().starts_with(ALIAS_MARK) {
+            real.push(name);
+        } else if let Some(known) = base.iter().find(has_alias) {
+            real.push(known);
+        } else {
+            let listed = match host.names_in(&real) {
+                Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
+                listed => listed.ok()?,
+            };
+            let found = listed.iter().map(OsString::as_os_str).find(has_alias);
+            real.push(found.unwrap_or(name));
         }
-        let found = candidates.iter().find(|other| *name == *alias(other));
-        real.push(found.map_or(name, OsString::as_os_str));
     }
-    real
+    Some(real)
 }

@@ -29,6 +29,30 @@ fn an_earlier_copy_is_recognised_and_each_of_its_files_is_updated() {
     assert_is_updated(&format!("{SAVED}/0.7.0/lecture"));
 }
 
+#[test]
+fn a_copy_of_0_10_0_loses_only_the_page_whose_source_is_gone() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let path = |name| folder.path().join(name);
+    for name in ["published", "spring", "autumn"] {
+        fs::create_dir(path(name)).unwrap();
+    }
+    // `notes spring --out published` made it.
+    for name in [".raftarium-notes", "kept.md", "withdrawn.md"] {
+        let saved = format!("{SAVED}/0.10.0/published/{name}");
+        fs::copy(saved, path("published").join(name)).unwrap();
+    }
+    fs::copy(path("published/kept.md"), path("spring/kept.md")).unwrap();
+    fs::write(
+        path("autumn/new.md"),
+        format!("```raft-story\n{STORY}```\n"),
+    )
+    .unwrap();
+    let output = raftarium_in(folder.path(), &["notes", "autumn", "--out", "published"]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    assert!(path("published/kept.md").exists());
+    assert!(!path("published/withdrawn.md").exists());
+}
+
 fn assert_is_updated(saved: &str) {
     let folder = tempfile::tempdir().expect("a folder can be made");
     let copy = folder.path().join("published");
