@@ -322,9 +322,17 @@ impl Judge {
             self.phases.progress.late += u64::from(is_late && message.kind == "write_ok");
             return Ok(());
         };
-        // Outside the first stage, a missing value may be a write that Raft has lost.
-        let needs_value = had_value && self.settings.stage == Some(Stage::Store);
-        check_fields(&body, asker, self.ledger.known[key as usize], needs_value)?;
+        if let Some(field) = misnamed(&body, self.ledger.known[key as usize]) {
+            let field = short(field);
+            return Err(Defect::MisnamedValue {
+                client: asker.clone(),
+                field,
+            });
+        }
+        // Elsewhere, a missing value may be a write that Raft has lost, and any code is allowed.
+        if self.settings.stage == Some(Stage::Store) {
+            check_fields(&body, asker, had_value)?;
+        }
         let kind = operation.name();
         let completion = completion(&operation, &body).ok_or_else(|| Defect::WrongType {
             client: asker.clone(),
@@ -397,25 +405,15 @@ impl Judge {
 }
 
 /// Checks an answer for mistakes in its fields, which would otherwise pass for a wrong or a missing answer.
-fn check_fields(
-    body: &Json,
-    client: &str,
-    known: Option<i64>,
-    needs_value: bool,
-) -> Result<(), Defect> {
-    if let Some(field) = misnamed(body, known) {
-        return Err(Defect::MisnamedValue {
-            client: client.into(),
-            field: short(field),
-        });
-    }
-    match body["type"].as_str() {
-        Some("read_ok") if needs_value && body.get("value").is_none() => {
+fn check_fields(body: &Json, client: &str, had_value: bool) -> Result<(), Defect> {
+    match (body["type"].as_str(), body["code"].as_str()) {
+        (Some("read_ok"), _) if had_value && body.get("value").is_none() => {
             Err(Defect::MissingValue {
                 client: client.into(),
             })
         }
-        Some("error") if body["code"].is_string() => Err(Defect::CodeIsText {
+        // Only these two codes are answers. Any other text leaves the outcome unknown, as in Maelstrom.
+        (Some("error"), Some("20" | "22")) => Err(Defect::CodeIsText {
             client: client.into(),
         }),
         _ => Ok(()),

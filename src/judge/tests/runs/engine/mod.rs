@@ -141,12 +141,6 @@ fn a_bad_form_is_reported_with_the_message() {
             "with a message of the wrong type: {",
         ),
         (
-            tampered("cas", |it| {
-                (it["body"]["type"], it["body"]["code"]) = ("error".into(), "22".into());
-            }),
-            "it must be a number: {",
-        ),
-        (
             tampered("write", |it| it["dest"] = "n4".into()),
             "to \"n4\", which does not exist: {",
         ),
@@ -170,6 +164,29 @@ fn in_the_first_stage_a_read_without_its_value_is_not_called_a_missing_key() {
     });
     let failure = run.failure.expect("no read has a value");
     assert_fails_with(&failure, Kind::Form, "without a `value`");
+}
+
+#[test]
+fn a_code_in_quotes_is_a_mistake_only_in_the_first_stage_and_only_in_place_of_an_answer() {
+    let failure_with = |settings: &Settings, code: &str| {
+        let mut store = store();
+        let mut is_first_write = true;
+        let run = run(settings, |node, message| {
+            if message["body"]["type"] == "init" {
+                return Vec::new();
+            }
+            if message["body"]["type"] == "write" && std::mem::take(&mut is_first_write) {
+                return vec![reply(message, json!({ "type": "error", "code": code }))];
+            }
+            store(node, message)
+        });
+        run.failure
+    };
+    let first_stage = Stage::Store.settings(1);
+    let failure = failure_with(&first_stage, "22").expect("the code is in quotes");
+    assert_fails_with(&failure, Kind::Form, "it must be a number: {");
+    assert_eq!(failure_with(&first_stage, "no-leader"), None);
+    assert_eq!(failure_with(&Settings::new(1), "22"), None);
 }
 
 #[test]
