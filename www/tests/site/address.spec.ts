@@ -372,12 +372,13 @@ test("a reload keeps the request form and the sentences that were explained", as
   await form.getByRole("button", { name: "Put" }).click();
   const told = () =>
     call(cluster, ({ controller }) => controller.state.told?.map(({ fact }) => fact.kind) ?? []);
-  await expect.poll(told).not.toEqual([]);
+  await expect.poll(async () => (await told()).length).toBeGreaterThan(2);
   await call(cluster, (element) => element.pause());
   const before = await told();
   await page.reload();
   await ready(cluster);
   await expect(form.getByRole("button", { name: "Get name" })).toBeVisible();
   await expect(form.locator("[name=value]")).toHaveValue("Ada");
-  await expect.poll(told).toEqual(before);
+  // The narrator may add the sentence that it had not yet said when the run paused.
+  await expect.poll(async () => (await told()).slice(0, before.length)).toEqual(before);
 });
