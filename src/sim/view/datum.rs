@@ -11,10 +11,15 @@ pub fn with_visible_ends(text: &str) -> String {
     }
 }
 
-/// Prepares a key or a value for the page. Its spaces can be seen, and it can't change the direction of the text around it.
+/// Prepares a key or a value for the page. Its spaces can be seen, it can't pass for the signs of `x=–`, and it can't
+/// change the direction of the text around it.
 pub(crate) fn datum(text: &str) -> String {
     let mut shown = String::new();
-    let quoted = with_visible_ends(text);
+    let quoted = if text == "–" || text.contains('=') {
+        format!("“{text}”")
+    } else {
+        with_visible_ends(text)
+    };
     let mut letters = quoted.chars().peekable();
     while let Some(letter) = letters.next() {
         match letter {

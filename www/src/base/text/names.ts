@@ -184,12 +184,13 @@ const OPERATIONS: Cases<Operation, string> = {
 };
 
 /**
- * Returns a key or a value as every sentence and picture shows it. It is quoted if it is empty, or begins or ends with
- * a space. It can't change the direction of the text around it: bidirectional control characters are shown as code
- * points, and right-to-left text is isolated. The core's `src/sim/view/datum.rs` has the same rules for the log's cells.
+ * Returns a key or a value as every sentence and picture shows it. It is quoted if it is empty, begins or ends with
+ * a space, or could pass for the signs of `x=–`. It can't change the direction of the text around it: bidirectional
+ * control characters are shown as code points, and right-to-left text is isolated.
+ * The core's `src/sim/view/datum.rs` has the same rules for the log's cells.
  */
 export function datum(text: string): string {
-  const quoted = text && text.trim() === text ? text : `“${text}”`;
+  const quoted = /^–?$|^\s|\s$|=/.test(text) ? `“${text}”` : text;
   const plain = quoted
     // A browser would show a row of ordinary spaces as one.
     .replace(/ (?= )/g, "\u00a0")

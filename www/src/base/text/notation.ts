@@ -6,7 +6,7 @@ export function notationText(short: string): string {
   return short.replaceAll(/(?<=^|, )no-op(?=$|[, ])/g, words.no_op);
 }
 
-/** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
+/** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. Quoted text stays unchanged. */
 export function spaced(command: string): string {
-  return notationText(command).replace("=", " = ");
+  return notationText(command).replace(/^((?:“[^”]*”|[^“=])*)=/, "$1 = ");
 }

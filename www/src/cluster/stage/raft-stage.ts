@@ -5,7 +5,6 @@ import stageWords from "../../../../src/text/en/stage.json" with { type: "json" 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
-import { assignmentText } from "../../base/text/names.js";
 import { spokenKeys } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
 import { harmAt } from "../../model/describe/frame-picture.js";
@@ -14,7 +13,7 @@ import { Overwrites } from "../../model/describe/overwrites.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { Stage } from "../../picture/paint/stage.js";
-import { storeLines } from "../../picture/paint/world/store-box.js";
+import { pairText, storeLines } from "../../picture/paint/world/store-box.js";
 import { harmText } from "../../picture/scene/harm.js";
 import { majoritiesText } from "../../picture/scene/majorities.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -367,7 +366,7 @@ export class RaftStage extends Part {
     const { pairs = [], note = [] } = replica?.store?.keys
       ? storeLines(replica, Number.POSITIVE_INFINITY)
       : {};
-    return pairs.map((pair) => assignmentText(pair, "=")).concat(note);
+    return pairs.map((pair) => pairText(pair, "=")).concat(note);
   };
   readonly #drawnReplica = (id: number) => this.drawing?.scene.replicas[id - 1];
   readonly #place = (subject: Subject) => this.#stage?.place(subject);

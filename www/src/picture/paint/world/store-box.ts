@@ -1,12 +1,12 @@
 /** Draws a replica's store as a few lines in a box, in its disc or after its log. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { datum } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
-import type { Pair, Replica } from "../../scene/scene.js";
+import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { clamp, type Rect } from "../layout.js";
-import { valueText } from "../store/phrases.js";
 
 export const KEY_ORDER = new Intl.Collator("en", { numeric: true }).compare;
 export const LINE_HEIGHT_MIN = 12;
@@ -17,6 +17,12 @@ const PADDING = 3;
 const WIDTH_IN_DISC = 1.56;
 /** A line is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.25;
+
+/** A key, and its value if the store has one. */
+interface Pair {
+  readonly key: string;
+  readonly value: string | undefined;
+}
 
 export interface StoreLines {
   readonly pairs: readonly Pair[];
@@ -62,8 +68,7 @@ export function lastUsedLines(
   // Without the note, the store would seem to have lost its other keys.
   const note =
     count > 0 && height >= 2 * LINE_HEIGHT_MIN ? say(words.more_keys, { count }) : undefined;
-  // The logs also write an absent value as a dash.
-  return { pairs: [{ key: row.key, value: own?.value ?? "–" }], note };
+  return { pairs: [{ key: row.key, value: own?.value }], note };
 }
 
 export function storeWidthInDisc(r: number): number {
@@ -88,8 +93,13 @@ function emptyText(brush: Brush, room: number): string {
   return fits ? words.empty_store : words.empty_store_short;
 }
 
-function pairText({ key, value }: Pair, sign: string): string {
-  return valueText(key) + sign + valueText(value);
+export function pairText({ key, value }: Pair, sign: string): string {
+  return datum(key) + sign + heldText(value);
+}
+
+/** The logs also write an absent value as a dash. */
+function heldText(value: string | undefined): string {
+  return value === undefined ? "–" : datum(value);
 }
 
 export function lineCount({ pairs, note, isStacked }: StoreLines): number {
@@ -113,7 +123,7 @@ export function drawStoreBox(
   // A long value first makes the letters smaller, then loses its spaces, and only then its end.
   brush.font("center", 700);
   const texts = lines.isStacked
-    ? pairs.flatMap(({ key, value }) => [`${valueText(key)}=`, valueText(value)])
+    ? pairs.flatMap(({ key, value }) => [`${datum(key)}=`, heldText(value)])
     : textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
   const size = Math.floor(
     clamp(
