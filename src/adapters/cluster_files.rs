@@ -19,6 +19,9 @@ use crate::lesson::Lesson;
 /// The folders whose files a generator puts at the site's root. `public` is last, because it may hold an old build.
 const ROOT_FOLDERS: [&str; 3] = ["", "static", "public"];
 
+/// The most folders of an address that may be the site's own folder on its server.
+const SITE_DEPTH_MAX: usize = 8;
+
 const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader can download. \
     Publish a copy without those fields, or the exercise's link.";
 
@@ -27,6 +30,8 @@ pub(super) struct PageFiles<'a> {
     pub(super) host: &'a dyn Host,
     /// The folder at which the page's path begins. It is empty for the working folder.
     pub(super) root: &'a Path,
+    /// The folder that holds all of the notes. The page's path begins with it.
+    pub(super) notes: &'a Path,
     pub(super) page: &'a Path,
 }
 
@@ -59,7 +64,7 @@ impl PageFiles<'_> {
         let path = percent_decode_str(path).decode_utf8_lossy();
         let folder = self.page.parent().unwrap_or(self.page);
         let places = if path.starts_with('/') {
-            places_from_site_root(folder, &path)
+            places_from_site_root(self.notes, folder, &path)
         } else {
             // MkDocs and others publish `a.md` as `a/index.html`.
             let beside_folder = path.strip_prefix("../").map(|rest| folder.join(rest));
@@ -99,16 +104,18 @@ impl PageFiles<'_> {
 }
 
 /// Lists the possible places of a file such as `/notes/a.json`, the likeliest first. The site's root may be any folder
-/// around the page, and the address may begin with the site's own folder on its server.
-fn places_from_site_root(folder: &Path, address: &str) -> Vec<PathBuf> {
-    let mut outermost_first: Vec<&Path> = folder.ancestors().collect();
-    outermost_first.reverse();
+/// around the page, and the address may begin with the site's own folder on its server. Folders outside the notes come
+/// last, because a file of the same name there may be a draft, or the version with the solutions.
+fn places_from_site_root(notes: &Path, folder: &Path, address: &str) -> Vec<PathBuf> {
+    let (mut inside, outside): (Vec<&Path>, Vec<&Path>) =
+        folder.ancestors().partition(|root| root.starts_with(notes));
+    inside.reverse();
     let mut places = Vec::new();
-    for (slash, _) in address.match_indices('/') {
+    for (slash, _) in address.match_indices('/').take(SITE_DEPTH_MAX + 1) {
         let rest = address[slash..].trim_start_matches('/');
-        for published in ROOT_FOLDERS {
-            for root in &outermost_first {
-                places.push(root.join(published).join(rest));
+        for roots in [&inside, &outside] {
+            for published in ROOT_FOLDERS {
+                places.extend(roots.iter().map(|root| root.join(published).join(rest)));
             }
         }
     }

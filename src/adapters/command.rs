@@ -211,9 +211,11 @@ fn check_file(
     report.warn_of_fences(&name, &page);
     let tags = check_page(&page, source.tag_syntax());
     report.record_tags(&name, &tags);
+    let depth = source.relative.components().count();
     let files = PageFiles {
         host,
         root: Path::new(""),
+        notes: source.path.ancestors().nth(depth).unwrap_or(Path::new("")),
         page: &source.path,
     };
     for file in &tags.files {

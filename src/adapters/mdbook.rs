@@ -166,6 +166,7 @@ impl<'a> Preprocessor<'a> {
         let files = PageFiles {
             host: self.host,
             root: self.root,
+            notes: self.source_folder,
             page: file,
         };
         for file in &tags.files {

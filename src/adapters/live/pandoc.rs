@@ -86,6 +86,7 @@ fn warn_of_mistakes(host: &dyn Host, document: &Value, report: &mut NotesReport)
     let files = PageFiles {
         host,
         root: here,
+        notes: here,
         page: here,
     };
     for file in tags.files {

@@ -80,6 +80,8 @@ fn each_encoding_is_read_as_the_element_reads_it() {
 fn a_solution_gets_a_warning_from_the_command_and_from_the_adapters() {
     let notes = Notes::with("src/a.md", tag("/a.json"));
     notes.write("src/a.json", EXERCISE);
+    // This file has the same name, but is not published.
+    notes.write("a.json", VALID);
     let chapter = json!({ "Chapter": { "path": "a.md", "content": tag("/a.json") } });
     let context = json!({ "renderer": "html", "root": notes.0.path() });
     let book = json!([context, { "items": [chapter] }]);
@@ -126,4 +128,14 @@ fn an_earlier_copy_is_not_checked_in_place_of_its_source() {
     assert_eq!(warnings(&notes, "notes --out public"), [""; 0]);
     notes.write("notes/a.json", INVALID);
     assert!(warnings(&notes, "notes --out public")[0].contains("notes/a.json can't be opened"));
+}
+
+#[test]
+fn a_file_outside_the_notes_is_not_checked_in_place_of_their_own() {
+    let notes = Notes::with("course/docs/week/a.md", tag("/a.json"));
+    notes.write("course/docs/public/a.json", VALID);
+    for other in ["a.json", "course/a.json", "static/a.json"] {
+        notes.write(other, EXERCISE);
+    }
+    assert_eq!(warnings(&notes, "course/docs"), [""; 0]);
 }
