@@ -41,7 +41,7 @@ async function openNotes(page: Page, content: string, files: Record<string, Answ
 }
 
 /** Returns a file that arrives only after `release`. */
-function heldBack(body: string) {
+function heldBack(body: string | Buffer) {
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   return { release, file: (route: Route) => released.then(() => route.fulfill({ body })) };
@@ -145,6 +145,36 @@ test("a file that can't be opened is named with the cause, above the tag's parag
   await expect(cluster.locator("raft-stage")).toBeVisible();
   expect(await titleOf(cluster)).toBe(TITLE);
   expect(complaints.splice(0).filter((text) => !/404|offline|ERR_FAILED/.test(text))).toEqual([]);
+});
+
+test("a file that fails late is explained in the element's language", async ({ page }) => {
+  const { release, file } = heldBack(Buffer.from(SCENARIO, "latin1"));
+  const tag = `<raft-cluster src="a.json" lang="zh-Hans"></raft-cluster>`;
+  const clusters = await openNotes(page, `<raft-cluster></raft-cluster>${tag}`, { "a.json": file });
+  const cluster = clusters.last();
+  await expect(cluster.locator(".loading")).toContainText(/\p{Script=Han}/u);
+  // Each frame of this cluster makes English the current language.
+  await ready(clusters.first());
+  release();
+  await expect(cluster.getByRole("alert")).toContainText(/a\.json.*UTF-8/);
+  await expect(cluster.getByRole("alert")).not.toContainText(/opened|text/);
+});
+
+test("a file that arrives while its element is outside the page starts on its return", async ({
+  page,
+}) => {
+  const { release, file } = heldBack(SCENARIO);
+  const tag = `<raft-cluster src="a.json" paused></raft-cluster>`;
+  const cluster = await openNotes(page, tag, { "a.json": file });
+  await page.waitForFunction(() => document.querySelector("raft-cluster")?.controller);
+  await call(cluster, (it) => it.loadFullModule());
+  const element = await cluster.elementHandle();
+  await element?.evaluate((it) => it.remove());
+  release();
+  await expect.poll(() => element?.evaluate((it) => (it as RaftCluster).scenario)).toBe(SCENARIO);
+  expect(await seenIn(page)).toEqual([]);
+  await element?.evaluate((it) => document.body.append(it));
+  await expect.poll(() => seenIn(page)).toEqual([TITLE]);
 });
 
 test("a download without an end is given up", async ({ page }) => {

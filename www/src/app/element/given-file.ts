@@ -1,9 +1,9 @@
 /** Reads the file that the host names in `src`. */
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
+import { decode } from "../../base/text/decode.js";
 import { say } from "../../base/text/say.js";
 import { errorText } from "../../base/wasm/errors.js";
 import { FILE_BYTES_MAX } from "../../cluster/controls/scenario-file.js";
-import { fileText } from "../../model/core/file-text.js";
 
 /** A file's text, or the reason why it can't be read. */
 type Reading = { readonly text: string } | { readonly reason: () => string };
@@ -31,7 +31,8 @@ export async function readAddress(address: string, signal: AbortSignal): Promise
 
 async function decoded(file: () => Blob): Promise<Reading> {
   try {
-    return { text: await fileText(new File([file()], "src")) };
+    const text = decode(new Uint8Array(await file().arrayBuffer()));
+    return text === undefined ? { reason: () => words.file_not_utf8 } : { text };
   } catch (error) {
     return { reason: () => errorText(error) };
   }

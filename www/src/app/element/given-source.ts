@@ -5,6 +5,7 @@
 import type { LitElement } from "lit";
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { inLanguageOf } from "../../base/languages/languages.js";
 import { shortAddress } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
 import { plain } from "../../base/wasm/load.js";
@@ -199,6 +200,8 @@ export class GivenSource {
   /** Calls `open` after a download, unless the host has set another source meanwhile. */
   #after<T>(download: Promise<T>, open: (code: T) => unknown): void {
     const wanted = this.#last;
-    this.waitFor(download.then((code) => wanted === this.#last && open(code)));
+    this.waitFor(
+      download.then((code) => wanted === this.#last && inLanguageOf(this.#host, () => open(code))),
+    );
   }
 }
