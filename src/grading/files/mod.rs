@@ -322,7 +322,8 @@ impl Documents {
         // An archive inside another is a student's, and its own name shows whose.
         if depth == 0 && archive.members.iter().any(has_lost_letters) {
             self.warnings.push(format!(
-                "Some file names in “{path}” are not in UTF-8, so signs such as \u{fffd} or \u{28fc} replace their letters. To keep the names, unpack the archive first."
+                "Some file names in “{path}” are not in UTF-8, so signs such as \u{fffd} or \u{28fc} replace their letters. \
+                 To keep the names, unpack the archive first."
             ));
         }
         let folder = without_extension(path);
