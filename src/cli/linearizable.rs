@@ -133,7 +133,7 @@ struct Checked {
 fn check(history: &mut History, options: &Options) -> Checked {
     let start = std::time::Instant::now();
     let has_time = || start.elapsed().as_secs() < options.seconds_max;
-    let has_errors_as_answers = history.take_errors_as_answers(has_time);
+    let has_errors_as_answers = history.take_errors_as_answers(options.steps_max, has_time);
     let keys = history.keys().len();
     let bar = progress(keys as u64, "{wide_bar} {pos}/{len} keys checked");
     let (mut printed_s, mut is_late) = (0, false);

@@ -20,6 +20,7 @@ pub struct Guess {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
+    ErrorsAreSkipped,
     NilIsUnknown,
     SpellingsAreEqual,
 }
@@ -29,6 +30,8 @@ enum Kind {
 pub(super) struct Details {
     /// The answers that Maelstrom's errors imply, for operations that the text marks as failed.
     pub(super) errors: BTreeMap<usize, Answer>,
+    /// The key at which the search with those answers gave up, if it did.
+    undecided_key: Option<Value>,
     /// The numbers that operations of a table write, if they are not in their shortest spelling.
     pub(super) written: BTreeMap<usize, Value>,
     /// The same for the numbers that they read or expect.
@@ -39,9 +42,14 @@ impl History {
     /// Returns a guess on which the verdict [`Verdict::Linearizable`] rests, if there is one. The verdict should
     /// then count as undecided.
     ///
-    /// The guesses are that a read of nil in Jepsen's formats has an unknown result, and that a table's `1.1` and
-    /// `1.10` are the same value. `go_on` is called periodically, and stops the search by returning false.
+    /// The guesses are that a read of nil in Jepsen's formats has an unknown result, that a table's `1.1` and `1.10`
+    /// are the same value, and that errors are harmless if [`History::take_errors_as_answers`] gave up on them.
+    /// `go_on` is called periodically, and stops the search by returning false.
     pub fn needed_guess(&self, steps_max: u64, mut go_on: impl FnMut() -> bool) -> Option<Guess> {
+        if let Some(key) = self.details.undecided_key.clone() {
+            let (kind, line) = (Kind::ErrorsAreSkipped, None);
+            return Some(Guess { key, kind, line });
+        }
         let mut check = |kind, records| {
             let (key, line) = match self
                 .with_records(records)
@@ -60,10 +68,20 @@ impl History {
     /// Takes Maelstrom's errors `:key-does-not-exist` and `:precondition-failed` as answers rather than failures,
     /// if that reveals a violation in a history that otherwise has none. Returns true if it does.
     ///
-    /// Such answers can make the search much harder, so it is kept short. `go_on` stops it by returning false.
-    pub fn take_errors_as_answers(&mut self, mut go_on: impl FnMut() -> bool) -> bool {
-        const STEPS_MAX: u64 = 500_000;
+    /// If the search reaches `steps_max`, or `go_on` stops it by returning false, [`History::needed_guess`] says so.
+    pub fn take_errors_as_answers(
+        &mut self,
+        steps_max: u64,
+        mut go_on: impl FnMut() -> bool,
+    ) -> bool {
+        // The caller repeats the search without the errors, so this one is kept short.
+        const FIRST_STEPS_MAX: u64 = 500_000;
         if self.details.errors.is_empty() {
+            return false;
+        }
+        if let Verdict::NotLinearizable(_) =
+            self.check_watched(steps_max.min(FIRST_STEPS_MAX), |_| go_on())
+        {
             return false;
         }
         let mut records = self.records().to_vec();
@@ -73,15 +91,17 @@ impl History {
             }
         }
         let stricter = self.with_records(records);
-        let mut is_wrong = |history: &Self| {
-            let verdict = history.check_watched(STEPS_MAX, |_| go_on());
-            matches!(verdict, Verdict::NotLinearizable(_))
-        };
-        let reveals_violation = is_wrong(&stricter) && !is_wrong(self);
-        if reveals_violation {
-            self.take_records(stricter);
+        match stricter.check_watched(steps_max, |_| go_on()) {
+            Verdict::Linearizable => false,
+            Verdict::NotLinearizable(_) => {
+                self.take_records(stricter);
+                true
+            }
+            Verdict::Undecided { key } => {
+                self.details.undecided_key = Some(key);
+                false
+            }
         }
-        reveals_violation
     }
 
     /// Notes how a table spells the values that the operation at `index` writes, and reads or expects.
@@ -162,6 +182,10 @@ impl History {
 impl fmt::Display for Guess {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (condition, cure) = match self.kind {
+            Kind::ErrorsAreSkipped => (
+                "the errors “no such key” and “another value” are skipped, as in Maelstrom",
+                "To search for longer, give --steps-max and --seconds-max to `raftarium linearizable`",
+            ),
             Kind::NilIsUnknown => (
                 "reads of nil are skipped, as in Jepsen",
                 "Set the initial value to nil to count such reads, or to another value to skip them",

@@ -209,7 +209,10 @@ impl Draft {
 
     fn judge(&mut self) {
         if let Some(mut it) = self.answers.take() {
-            if it.history.take_errors_as_answers(|| true) {
+            if it
+                .history
+                .take_errors_as_answers(answers::STEPS_MAX, || true)
+            {
                 self.note("“No such key” and “another value” are taken as answers here. Maelstrom passes over both, so it may call this run valid.");
             }
             // If a reader has listed the operations itself, its list is kept, because it has the file's own

@@ -217,8 +217,9 @@ const TOPICS: &[Topic] = &[
             r#"{"process": 0, "type": "invoke"|"ok"|"fail"|"info", "f": "read"|"write"|"cas"|"append", "key": …, "value": …}"#,
             "Without keys, all events concern one register, unless every value is [key, value], as with Jepsen's \
              independent keys. The value of a cas is [expected, new], and its ok may carry \"swapped\": false. The \
-             value of a read's invoke is ignored. An operation that failed did not happen. An operation that ended with \
-             info, or never ended, may take effect at any later time, or never.",
+             value of a read's invoke is ignored. An operation that failed did not happen, but Maelstrom's errors for \
+             a missing key and a failed cas count as answers. An operation that ended with info, or never ended, may \
+             take effect at any later time, or never.",
             "The first event may be {\"initial\": …}, with one value for all keys or a map from keys to values. \
              --initial does the same. Without either, null is assumed, and a note says so. In EDN, a read of nil \
              counts if the initial value is stated to be nil, and is skipped, as in Jepsen, if it is another.",

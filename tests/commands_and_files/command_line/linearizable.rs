@@ -133,6 +133,20 @@ fn maelstroms_missing_key_after_a_write_is_a_wrong_answer() {
 }
 
 #[test]
+fn an_unfinished_search_with_maelstroms_errors_is_undecided() {
+    let refused = "{:process 0 :type :invoke :f :cas :value [5 6]}
+        {:process 0 :type :fail :f :cas :error [:precondition-failed nil]}\n";
+    let text = write_and_read(":ok :f :read :value 1") + &refused.repeat(20);
+    let (status, said, _) = judge(&["--steps-max", "5"], &text);
+    assert_eq!(status, Some(3), "{said}");
+    assert!(
+        said.contains("Maelstrom") && said.contains("--steps-max"),
+        "{said}"
+    );
+    assert_eq!(judge(&[], &text).0, Some(0));
+}
+
+#[test]
 fn a_table_that_passes_only_if_differently_spelled_writes_are_equal_is_undecided() {
     for (first, second, read, expected) in [
         ("1.1", "1.10", "1.1", 3),

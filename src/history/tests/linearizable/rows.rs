@@ -94,7 +94,7 @@ fn errors_are_answers_and_a_last_line_may_be_cut_off_only_on_request() {
     let end = transcript.calls[1].ended.expect("the read has ended");
     assert_eq!((end.at_us, end.error), (4000, "[:key-does-not-exist nil]"));
     let mut history = transcript.history.expect("only its last line is cut off");
-    assert!(history.take_errors_as_answers(|| true));
+    assert!(history.take_errors_as_answers(1000, || true));
     assert!(matches!(history.check(1000), Verdict::NotLinearizable(_)));
 }
 
