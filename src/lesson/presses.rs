@@ -1,11 +1,16 @@
 //! Decides which of a student's actions count. A Put or a Get never does, whatever its press has recorded.
 
 use super::replay::seek;
-use crate::kv::ClientId;
+use crate::kv::{ClientId, Operation};
 use crate::sim::action::Action;
 use crate::sim::scenario::Workload;
 use crate::sim::view::Endpoint;
 use crate::sim::{Intervention, SeekTo, Timeline, World};
+
+/// The client of the page's user.
+const PERSON: ClientId = ClientId(1);
+/// The page takes its spare clients from above this ID (`RESERVED` in `direct-puts.ts`).
+const RESERVED: u16 = 101;
 
 /// Returns the actions among the first `end_events` events that count and need permission. `timeline` follows
 /// the run that has the actions `done`, and may be left at any moment.
@@ -26,22 +31,33 @@ pub(super) fn counted_actions<'a>(
 /// True if a press does nothing but get a request to a replica. A student can forge a code, so each action is
 /// compared with those that the page records for a request (`www/src/model/core/request-presses.ts`).
 fn only_sends_request(press: &[Intervention], timeline: &mut Timeline) -> bool {
-    let sender = press.iter().find_map(|it| match it.action {
-        Action::Request { client, .. } => Some(client.unwrap_or(ClientId(1))),
+    let request = press.iter().find_map(|it| match &it.action {
+        Action::Request {
+            client, operation, ..
+        } => Some((client.unwrap_or(PERSON), operation)),
         _ => None,
     });
-    let Some(sender) = sender else {
+    let Some((sender, operation)) = request else {
         return false;
     };
+    let aims_or_sends = |it: &Intervention| match it.action {
+        Action::Request { .. } => true,
+        Action::Mislead { client, .. } => client == sender,
+        _ => false,
+    };
+    if sender == PERSON {
+        return press.iter().all(aims_or_sends);
+    }
     let Some(usual) = world_before(&press[0], timeline).map(|world| world.view().workload) else {
         return false;
     };
+    // Any other sender must be a spare client with a put, and none of the exercise's own.
+    if sender.0 <= RESERVED.max(usual.clients + 1) || !matches!(operation, Operation::Put { .. }) {
+        return false;
+    }
     let mut workload = usual;
     let serves_request = |it: &Intervention| match it.action {
-        Action::Request { .. } => true,
-        Action::Mislead { client, .. } => client == sender,
-        // A spare client, which is neither the user nor part of the workload, leaves after its put.
-        Action::Leave { client } => client == sender && client.0 > usual.clients + 1,
+        Action::Leave { client } => client == sender,
         // A spare client is added by a larger workload, which then shrinks again.
         Action::SetWorkload { workload: changed } => {
             workload = changed;
@@ -50,8 +66,12 @@ fn only_sends_request(press: &[Intervention], timeline: &mut Timeline) -> bool {
         }
         Action::Deliver { message } => world_before(it, timeline)
             .and_then(|world| world.message_detail(message))
-            .is_some_and(|detail| matches!(detail.view.from, Endpoint::Client(_))),
-        _ => false,
+            .is_some_and(|detail| {
+                [PERSON, sender]
+                    .map(Endpoint::Client)
+                    .contains(&detail.view.from)
+            }),
+        _ => aims_or_sends(it),
     };
     press.iter().all(serves_request) && workload == usual
 }

@@ -1,7 +1,8 @@
 //! Tests fair grading: student numbers, identical codes, and clusters that need no action.
 
 use raftarium::grading::{GradingOptions, Sheet};
-use raftarium::lesson::{Lesson, join_codes};
+use raftarium::lesson::{Lesson, hand_in, join_codes};
+use raftarium::link;
 
 use super::{
     CRASH, CUT_OFF, code, exercise, grade, grade_case, points, same_for_all, solution, ten_points,
@@ -157,9 +158,17 @@ fn identical_codes_are_remarked_on_only_if_chance_is_no_explanation() {
     ] {
         let mut actions = vec![(times[0], put), (times[1], put), (times[2], CUT_OFF)];
         let original = code(&exercise, &actions);
-        // An action after the goal does not disguise a copy.
+        // Neither an action after the goal nor the mark of a press disguises a copy.
         actions.push((3_900_001, put));
-        let list = format!("Ann {original}\nBob {}\n", code(&exercise, &actions));
+        let mut copy = link::open(&code(&exercise, &actions))
+            .expect("it is a code")
+            .recording;
+        copy.interventions
+            .last_chunk_mut::<3>()
+            .expect("it has four")[0]
+            .same_press = true;
+        let copy = hand_in(&exercise, &copy).expect("it is short");
+        let list = format!("Ann {original}\nBob {copy}\n");
         let text = Sheet::new(&exercise, &list)
             .expect("there are codes")
             .text();

@@ -508,8 +508,15 @@ fn the_press_of_a_request_is_allowed_and_not_counted() {
 fn a_forged_press_hides_no_action_behind_a_request() {
     let crash = r#"{"crash": {"replica": 4}}"#;
     let busier = r#"{"set_workload": {"workload": {"operations_per_second": 7}}}"#;
-    let forged: [&[&str]; 7] = [
+    let put_by_2 =
+        r#"{"request": {"client": 2, "operation": {"put": {"key": "x", "value": "1"}}}}"#;
+    let get_by_102 = r#"{"request": {"client": 102, "operation": {"get": {"key": "x"}}}}"#;
+    let forged: [&[&str]; 11] = [
         &[GET, crash],
+        &[GET, "deliver"],
+        &[GROW, SHRINK, GET],
+        &[GROW, SHRINK, put_by_2, r#"{"leave": {"client": 2}}"#],
+        &[GROW, SHRINK, get_by_102, "deliver"],
         &[AIM, AIM],
         &[GET, r#"{"leave": {"client": 1}}"#],
         &[GET, GROW],
