@@ -4,7 +4,13 @@ import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
 import menuWords from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import { ClassGrading, initSync } from "../../pkg/grader.js";
-import { type Action, exerciseLink, type Operation, type ReadMode } from "../../pkg/raftarium.js";
+import {
+  type Action,
+  exerciseLink,
+  type GoalView,
+  type Operation,
+  type ReadMode,
+} from "../../pkg/raftarium.js";
 import { say } from "../../src/base/text/say.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { choose, menuFor } from "../../src/cluster/stage/menu-items.js";
@@ -17,7 +23,8 @@ import {
 } from "../../src/features/guide/exercise/draft.js";
 import { GOAL_NAMES, goalOf, type KnownGoal } from "../../src/features/guide/exercise/goals.js";
 import { type Move, repeatAsStudent } from "../../src/features/guide/exercise/repetition.js";
-import { doubtOf } from "../../src/features/guide/exercise/solvable.js";
+import { doubtOf, wayOf } from "../../src/features/guide/exercise/solvable.js";
+import { type Trial, tryNumbers } from "../../src/features/guide/exercise/trial.js";
 import { isSameMove } from "../../src/features/guide/fairness.js";
 import { RaftGuideBar } from "../../src/features/guide/raft-guide-bar.js";
 import { perform } from "../../src/model/core/demonstrations.js";
@@ -114,8 +121,9 @@ class Teacher {
     const span = { from_us: draft.fromUs, to_us: draft.fromUs + draft.seconds * 1e6 };
     const after = (interventions: Basis["done"]) =>
       outcome({ ...basis.recording, interventions }, [draft.goal], span)[0];
-    const doubt = after([])?.since ? words.by_itself : doubtOf(basis, draft, after(basis.done));
-    return { basis, draft, doubt };
+    const reached = after(basis.done);
+    const doubt = after([])?.since ? words.by_itself : doubtOf(basis, draft, reached);
+    return { basis, draft, doubt, reached };
   }
 }
 
@@ -123,6 +131,7 @@ interface Made {
   readonly basis: Basis;
   readonly draft: Draft;
   readonly doubt: string | undefined;
+  readonly reached: GoalView | undefined;
 }
 
 /** A student who has opened an exercise's link, and uses only the fields and buttons of the bar under the stage. */
@@ -259,6 +268,28 @@ test(
     expect(learner.simulation.recording().interventions).toEqual(before);
   }),
 );
+
+test("the trial of student numbers has only the student's controls", async () => {
+  const made: Made[] = [];
+  withLearner((learner) => {
+    const teacher = new Teacher(learner, 1);
+    learner.controller.attempt({ crash: { replica: teacher.leader } });
+    teacher.send({ put: { key: "y", value: "5" } });
+    for (const may of [["crash"], ["links"]]) {
+      made.push(teacher.make("new_leader", "", { may, seconds: 2 }));
+    }
+  })();
+  const [way, forbidden] = made.map(({ basis, draft, reached }) => wayOf(basis, draft, reached));
+  expect(forbidden).toBeUndefined();
+  const unsolved = [];
+  for (const { basis, draft } of made) {
+    const reports: Trial[] = [];
+    const { signal } = new AbortController();
+    await tryNumbers(fileOf(basis, draft), way, signal, (trial) => reports.push(trial));
+    unsolved.push(reports.at(-1)?.unsolved.length);
+  }
+  expect(unsolved).toEqual([0, 50]);
+});
 
 test(
   "each exercise of a random teacher that is called solvable earns its points",

@@ -26,8 +26,8 @@ import { type Beginning, beginningsOf, fields, liesIn } from "./fields.js";
 import { formStyles } from "./form.css.js";
 import { GOAL_NAMES, type GoalName, goalOf, type KnownGoal, nameOf } from "./goals.js";
 import { handOut, type Said } from "./hand-out.js";
-import { badBeginning, beyondReach, doubtOf, trialText } from "./solvable.js";
-import { hasFailed, SECONDS_MAX, stepsUs, type Trial, tryNumbers, wayOf } from "./trial.js";
+import { badBeginning, beyondReach, doubtOf, trialText, wayOf } from "./solvable.js";
+import { hasFailed, SECONDS_MAX, stepsUs, type Trial, tryNumbers } from "./trial.js";
 import { Typing } from "./typing.js";
 import {
   draftWith,
@@ -377,8 +377,8 @@ export class RaftExerciseDialog extends Part {
 }
 
 /** Describes the parts of a draft on which its simulations depend, for a comparison. */
-function taskOf({ before, fromUs, seconds, goal }: Draft): string {
-  return JSON.stringify([before, fromUs, seconds, goal]);
+function taskOf({ before, fromUs, seconds, goal, may, actions }: Draft): string {
+  return JSON.stringify([before, fromUs, seconds, goal, may, actions]);
 }
 
 function isSeen(goal: GoalView | undefined): boolean {

@@ -34,8 +34,13 @@ export interface Move {
   readonly subject?: Subject;
 }
 
+/** A move, and the leader at its moment. */
+export interface MadeMove extends Move {
+  readonly leader: number | undefined;
+}
+
 export interface Repetition {
-  readonly moves: readonly Move[];
+  readonly moves: readonly MadeMove[];
   /** True if the grader gives the task's points for the moves. */
   readonly solves: boolean;
   /** True if the teacher has made an action for which students have no button. It is left out. */
@@ -47,7 +52,7 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
   const lesson = enterCore(() => readLesson(file));
   const at = draft.original?.step ?? 0;
   const step = (lesson as Script).steps[at];
-  const moves: Move[] = [];
+  const moves: MadeMove[] = [];
   let lacksControl = false;
   const code = inCopy(lesson.recording, lesson.recording.seed, (world) => {
     world.pursue([draft.goal], draft.fromUs);
@@ -58,8 +63,9 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
       for (const wanted of isOver() ? [] : wantedFor(press, world.view())) {
         const move = step && withControl(wanted, step, world);
         lacksControl ||= !move;
+        const { leader } = world.view();
         if (move && !isOver() && make(move, world)) {
-          moves.push(move);
+          moves.push({ ...move, leader });
         }
       }
     }
@@ -76,7 +82,7 @@ function wantedFor(press: Press, view: View): Move[] {
   const sent = actions.find((action) => "request" in action);
   if (!sent) {
     return actions
-      .flatMap((action) => linkByLink(action, view))
+      .flatMap((action) => linkByLink(withLeader(action, view), view))
       .map((action) => ({ at_us, action }));
   }
   const { operation, reads, client = PERSON } = sent.request;
@@ -86,6 +92,13 @@ function wantedFor(press: Press, view: View): Move[] {
   return typeof id !== "number" || (client === PERSON && needsOtherClient(view, id, operation))
     ? [move]
     : [{ ...move, subject: { kind: "replica", id } }];
+}
+
+/** A script may have named the leader by its role, but a button names a replica by its number. */
+function withLeader(action: Action, { leader }: View): Action {
+  return JSON.parse(JSON.stringify(action), (_, value) =>
+    value === "leader" ? (leader ?? value) : value,
+  );
 }
 
 /** Students have neither “Partition” nor “Heal all links”, so they cut and heal the links one by one. */
@@ -111,7 +124,7 @@ function linkByLink(action: Action, { replicas, cuts, clogs }: View): Action[] {
 }
 
 /** Returns a move with the place of its button, or `undefined` if the step has no such button now. */
-function withControl(move: Move, step: Step, world: Simulation): Move | undefined {
+export function withControl(move: Move, step: Step, world: Simulation): Move | undefined {
   const { action } = move;
   const hasForm = step.task?.reads === undefined;
   const isPut = "request" in action && "put" in action.request.operation;
@@ -146,7 +159,7 @@ function menusFor(action: Action, world: Simulation): { subject: Subject; items:
 }
 
 /** Makes a move, and returns false if it is refused. */
-function make({ action, subject }: Move, world: Simulation): boolean {
+export function make({ action, subject }: Move, world: Simulation): boolean {
   const apply = (action: Action) => {
     const isPossible = world.refusal(action) === undefined;
     if (isPossible) {

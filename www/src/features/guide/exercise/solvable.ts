@@ -8,8 +8,8 @@ import { say } from "../../../base/text/say.js";
 import { isSimulationError } from "../../../base/wasm/errors.js";
 import { goOn, inCopy } from "../../../model/core/world/copies.js";
 import type { Basis, Draft } from "./draft.js";
-import { repeatAsStudent } from "./repetition.js";
-import { NUMBERS, type Trial } from "./trial.js";
+import { type MadeMove, repeatAsStudent } from "./repetition.js";
+import { NUMBERS, type Trial, type Way } from "./trial.js";
 
 /** The maximum length of a code: `link::WHOLE_MAX`. */
 const CODE_CHARACTERS_MAX = 8_000;
@@ -63,10 +63,11 @@ export function badBeginning({ recording, done }: Basis, draft: Draft): string |
   });
 }
 
-type Doubt = "not_within" | "not_repeated";
+/** The moves with which a student gets the points, or else the reason for a doubt. */
+type Finding = readonly MadeMove[] | "not_shown" | "not_within" | "not_repeated";
 
-/** The latest doubt about each run, with the fields on which it depends. Finding one takes several replays. */
-const doubts = new WeakMap<Basis, { fields: string; doubt: Doubt | undefined }>();
+/** The latest finding about each run, with the fields on which it depends. It takes several replays. */
+const findings = new WeakMap<Basis, { fields: string; finding: Finding }>();
 
 /**
  * Returns the reason why a student who repeats the teacher's presses gets no points, or `undefined` if they do.
@@ -77,8 +78,19 @@ export function doubtOf(
   draft: Draft,
   goal: GoalView | undefined,
 ): string | undefined {
+  const finding = findingOf(basis, draft, goal);
+  return typeof finding === "string" ? words[finding] : undefined;
+}
+
+/** Returns the teacher's solution as a student would press it, unless there is a doubt about it. */
+export function wayOf(basis: Basis, draft: Draft, goal: GoalView | undefined): Way | undefined {
+  const moves = findingOf(basis, draft, goal);
+  return typeof moves === "string" ? undefined : { step: draft.original?.step ?? 0, moves };
+}
+
+function findingOf(basis: Basis, draft: Draft, goal: GoalView | undefined): Finding {
   if (!goal?.since) {
-    return words.not_shown;
+    return "not_shown";
   }
   const { before, fromUs, seconds, may, actions, original } = draft;
   const fields = JSON.stringify([
@@ -90,18 +102,17 @@ export function doubtOf(
     actions,
     original?.step,
   ]);
-  if (doubts.get(basis)?.fields !== fields) {
-    doubts.set(basis, { fields, doubt: doubtAsStudent(basis, draft) });
-  }
-  const doubt = doubts.get(basis)?.doubt;
-  return doubt && words[doubt];
+  const known = findings.get(basis);
+  const finding = known?.fields === fields ? known.finding : findAsStudent(basis, draft);
+  findings.set(basis, { fields, finding });
+  return finding;
 }
 
-function doubtAsStudent(basis: Basis, draft: Draft): Doubt | undefined {
+function findAsStudent(basis: Basis, draft: Draft): Finding {
   try {
     const { moves, solves, lacksControl } = repeatAsStudent(basis, draft);
     if (solves) {
-      return undefined;
+      return moves;
     }
     const used = moves.filter(({ action }) => !("request" in action)).length;
     return lacksControl || used > (draft.actions ?? used) ? "not_within" : "not_repeated";

@@ -4,19 +4,17 @@
  */
 import {
   type Action,
-  type GoalView,
   type Lesson,
   lessonWithSeed,
   readLesson,
   Simulation,
 } from "../../../../pkg/raftarium.js";
-import { isSimulationError } from "../../../base/wasm/errors.js";
 import { enterCore, plain } from "../../../base/wasm/load.js";
 import { goOn, inCopy } from "../../../model/core/world/copies.js";
-import type { Script, Task } from "../guide-state.js";
-import type { Basis, Draft } from "./draft.js";
+import type { Script, Step, Task } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
 import { openingOf } from "./opening.js";
+import { type MadeMove, make, withControl } from "./repetition.js";
 
 /** The student numbers that are tried. They are always the same, so that a result can be repeated. */
 export const NUMBERS = Array.from({ length: 50 }, (_, index) => 1_000_001 + index);
@@ -56,39 +54,10 @@ export function hasFailed({ idle, unsolved, unlike, hasWay }: Trial): boolean {
   return !hasWay || idle.length + unsolved.length + unlike.length > 0;
 }
 
-/** A move of the teacher, and the leader at that moment. */
-interface Move {
-  readonly at_us: number;
-  readonly action: Action;
-  readonly leader: number | undefined;
-}
-
-/** The teacher's solution for the task of one step. */
+/** The teacher's solution for the task of one step, as a student would press it. */
 export interface Way {
   readonly step: number;
-  readonly moves: readonly Move[];
-}
-
-/** Returns the teacher's moves up to the goal, or `undefined` if they do not reach it. */
-export function wayOf(
-  { recording, done }: Basis,
-  draft: Draft,
-  goal: GoalView | undefined,
-): Way | undefined {
-  const since = goal?.since;
-  if (!since) {
-    return undefined;
-  }
-  const needed = done.slice(draft.before).filter(({ after_events }) => after_events < since.events);
-  const moves = inCopy(recording, recording.seed, (world) =>
-    needed.map(({ after_events, at_us, action }) => {
-      while (world.events < after_events && world.proceedUntil(at_us, 1) > 0) {
-        // Advance to just before the move, so that the leader at that moment can be read.
-      }
-      return { at_us, action, leader: world.view().leader };
-    }),
-  );
-  return { step: draft.original?.step ?? 0, moves };
+  readonly moves: readonly MadeMove[];
 }
 
 /** Returns the times of a lesson's steps. The list ends before a step that does not occur. */
@@ -131,7 +100,9 @@ export async function tryNumbers(
     const moves = way?.step === step ? way.moves : written;
     // A solution that refers to a message by its ID cannot be replayed with another seed.
     const fits = moves.length > 0 && !JSON.stringify(moves).includes('"message":');
-    return { step, task, moves: fits ? moves : undefined };
+    // A written solution may name a replica by its role, which no button does.
+    const controls = moves === written ? undefined : (original as Script).steps[step];
+    return { step, task, controls, moves: fits ? moves : undefined };
   });
   const hasWay = tasks.every(({ moves }) => moves !== undefined);
   const idle = new Set<number>();
@@ -144,13 +115,13 @@ export async function tryNumbers(
       unlike.push(number);
     }
     const beginnings = stepsUs(lesson);
-    for (const { step, task, moves } of tasks) {
+    for (const { step, task, controls, moves } of tasks) {
       const fromUs = beginnings[step];
       if (fromUs === undefined) {
         unsolved.add(number);
       } else if (await solves(lesson, task, fromUs, [], pause)) {
         idle.add(number);
-      } else if (moves && !(await solves(lesson, task, fromUs, moves, pause))) {
+      } else if (moves && !(await solves(lesson, task, fromUs, moves, pause, controls))) {
         unsolved.add(number);
       }
     }
@@ -197,12 +168,13 @@ async function solves(
   { recording }: Lesson,
   task: Task,
   fromUs: number,
-  moves: readonly Move[],
+  moves: readonly MadeMove[],
   pause: () => Promise<void>,
+  controls?: Step,
 ): Promise<boolean> {
   const world = enterCore(() => new Simulation(plain(recording) as string, recording.seed));
   const endUs = Math.min(task.until_us, fromUs + SECONDS_MAX * 1e6);
-  const student = new Student(world, moves);
+  const student = new Student(world, moves, controls);
   const isReached = () => world.goals()[0]?.since !== undefined;
   try {
     enterCore(() => {
@@ -229,7 +201,9 @@ async function solves(
  */
 class Student {
   readonly #world: Simulation;
-  readonly #moves: Move[];
+  readonly #moves: MadeMove[];
+  /** The step whose buttons the student is limited to, if any. */
+  readonly #controls: Step | undefined;
   /**
    * Maps replica IDs in the teacher's run to the corresponding IDs in the student's run. A replica
    * is added when a move names it, or when it was the leader during a move.
@@ -238,8 +212,9 @@ class Student {
   /** The time by which the student is behind the teacher. */
   #lateUs = 0;
 
-  constructor(world: Simulation, moves: readonly Move[]) {
+  constructor(world: Simulation, moves: readonly MadeMove[], controls: Step | undefined) {
     this.#world = world;
+    this.#controls = controls;
     this.#moves = [...moves];
   }
 
@@ -255,16 +230,24 @@ class Student {
       }
       this.#lateUs = nowUs - move.at_us;
       this.#moves.shift();
-      try {
-        this.#world.apply(this.#translated(move.action) as Action);
-      } catch (error) {
-        // Skip a move that the simulator refuses. Only reaching the goal matters.
-        if (!isSimulationError(error)) {
-          throw error;
-        }
-      }
+      this.#make(move);
     }
     return Number.POSITIVE_INFINITY;
+  }
+
+  /** Skips a move that has no button or is refused. Only reaching the goal matters. */
+  #make({ at_us, action, subject }: MadeMove): void {
+    const wanted = {
+      at_us,
+      action: this.#translated(action) as Action,
+      ...(subject?.kind === "replica" && {
+        subject: { ...subject, id: this.#replicaFor(subject.id) },
+      }),
+    };
+    const move = this.#controls ? withControl(wanted, this.#controls, this.#world) : wanted;
+    if (move) {
+      make(move, this.#world);
+    }
   }
 
   /**
@@ -272,7 +255,7 @@ class Student {
    * If neither the teacher's leader nor the student's leader is in `#replicas` yet, first maps the
    * one to the other.
    */
-  #isReadyFor({ action, leader: theirs }: Move): boolean {
+  #isReadyFor({ action, leader: theirs }: MadeMove): boolean {
     const { leader } = this.#world.view();
     if (theirs === undefined) {
       return leader !== undefined || !JSON.stringify(action).includes(':"leader"');
