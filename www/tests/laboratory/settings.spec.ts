@@ -37,6 +37,31 @@ test("size, timing and a broken rule are set in the page, for the next start", a
   expect(await call(cluster, (element) => element.seed)).toBe(1);
 });
 
+test("settings that are changed within one frame all reach the next start", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openPage(page);
+  await showTab(cluster, "Settings");
+  const field = (name: string) =>
+    cluster.getByRole("spinbutton", { name, exact: true }).elementHandle();
+  const fields = [await field(words.election_longest), await field(words.ask_again_after)];
+  const start = cluster.getByRole("button", { name: words.restart, exact: true });
+  await start.evaluate(async (button: HTMLElement, fields) => {
+    for (const field of fields) {
+      Object.assign(field ?? {}, { value: "60" });
+      field?.dispatchEvent(new Event("change"));
+      // The panels render in microtasks, during which no frame is drawn.
+      for (let turn = 0; turn < 20; turn += 1) {
+        await Promise.resolve();
+      }
+    }
+    button.click();
+  }, fields);
+  await expect
+    .poll(() => call(cluster, (element) => element.run?.scenario.timing))
+    .toMatchObject({ election_timeout_ticks_max: 60, retry_ticks: 60 });
+});
+
 /** Returns the value of each field in the tab “Settings”, by its label. */
 function shownSettings(cluster: Locator) {
   return cluster.locator("raft-side-panel :is(.field, .check)").evaluateAll((labels) =>
