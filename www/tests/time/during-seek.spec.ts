@@ -94,7 +94,7 @@ const PRESSES: Record<string, (lab: Laboratory) => unknown> = {
   demonstration: (lab) => perform("back", lab.controller),
 };
 
-test("no press acts during a seek that is too long to wait for", async ({ lab }) => {
+test("no press and no script acts during a seek that is too long to wait for", async ({ lab }) => {
   const { controller } = lab;
   openLongRun(lab);
   lab.awaitSeek();
@@ -107,10 +107,16 @@ test("no press acts during a seek that is too long to wait for", async ({ lab })
     undoSetting: () => controller.undoSetting(),
   };
   controller.time.seek({ to: { time_us: 36_000_000_000 } });
-  const isScript = /script|simulation/;
-  for (const [name, press] of Object.entries(presses).filter(([name]) => !isScript.test(name))) {
+  const refusal = { name: "SimulationError", code: "refused", message: words.still_replaying };
+  await expect(controller.ask(PUT, undefined, "host")).rejects.toMatchObject(refusal);
+  expect(controller.attempt(CRASH, "host")).toBe(false);
+  for (const [name, press] of Object.entries(presses)) {
     controller.say("");
-    await press(lab);
+    if (name.endsWith("apply")) {
+      expect(() => press(lab), name).toThrow(words.still_replaying);
+    } else {
+      await press(lab);
+    }
     expect(controller.state.seeking, name).toBeDefined();
     expect(controller.state.status, name).toBe(words.still_replaying);
     expect(lab.simulation.recording().interventions, name).toEqual(actions);
