@@ -174,6 +174,23 @@ test("saved answers bring their options, and are saved as they were", async ({ p
   expect(await savedTable(page, "Save your answers")).toBe(String(answers));
 });
 
+test("answers for another exercise are refused at once, whatever was dropped first", async ({
+  page,
+}) => {
+  await page.goto("./#teachers");
+  const answers = (exercise: string, points: number) =>
+    JSON.stringify({ exercise, options: { points } });
+  await drop(page, { "old.json": answers("Other", 3) });
+  await expect.soft(page.getByRole("status")).toHaveText("Add the exercise to start grading.");
+  await drop(page, { "new.json": answers(JSON.parse(EXERCISE).title, 7) });
+  await drop(page, { "exercise.json": EXERCISE });
+  await expect.soft(page.getByRole("alert")).toContainText(/old\.json.*“Other”/);
+  await drop(page, { "older.json": answers("Third", 4) });
+  await expect(page.getByRole("alert")).toContainText(/older\.json.*“Third”/);
+  await drop(page, { "quiz.csv": sample("canvas-quiz.csv") });
+  await expect(page.getByRole("textbox", { name: "Points", exact: true })).toHaveValue("7");
+});
+
 test("typed points stay with their exercise while another is graded", async ({ page }) => {
   await page.goto("./#teachers");
   await drop(page, { "exercise.json": EXERCISE, "quiz.csv": sample("canvas-quiz.csv") });

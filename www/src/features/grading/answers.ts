@@ -75,6 +75,8 @@ export function merged({ answers, options }: Work, file: AnswersFile): Work {
   };
 }
 
+export type FoundAnswers = NonNullable<Awaited<ReturnType<typeof findAnswers>>>;
+
 /** Returns the file of answers among some files. One in a folder is ignored, because it may be a student's. */
 export async function findAnswers(files: readonly NamedFile[]) {
   for (const named of files.filter(({ name }) => /^[^/]*\.json$/i.test(name))) {
@@ -88,7 +90,7 @@ export async function findAnswers(files: readonly NamedFile[]) {
       ) {
         return await fileText(named.file).then(
           () => ({ named, answers, problem: undefined }),
-          (error) => ({ named, answers: {}, problem: errorText(error) }),
+          (error) => ({ named, answers: {} as AnswersFile, problem: errorText(error) }),
         );
       }
     } catch {

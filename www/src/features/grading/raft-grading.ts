@@ -15,7 +15,15 @@ import { picker } from "../../cluster/ui/files/pickers.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { fragmentOf } from "../guide/exercise/exercise.js";
 import { type Addition, additionList, withFiles } from "./additions.js";
-import { type Answers, findAnswers, hasInput, merged, NO_WORK, type Work } from "./answers.js";
+import {
+  type Answers,
+  type FoundAnswers,
+  findAnswers,
+  hasInput,
+  merged,
+  NO_WORK,
+  type Work,
+} from "./answers.js";
 import { GRADER_MODULE } from "./grader.js";
 import { inputs } from "./grading.css.js";
 import { type Exercise, exerciseText, findExercise, readExercise } from "./inputs.js";
@@ -62,6 +70,8 @@ export class RaftGrading extends anyLanguage(LitElement) {
   /** The input for each exercise by its link, since points for one exercise must not end up in the grades of another. */
   readonly #desks = new Map<string, Desk>();
   #desk = emptyDesk();
+  /** The files of answers that wait for an exercise. */
+  readonly #dropped: FoundAnswers[] = [];
   #filesVersion = 0;
   /** The number of the latest grading. The results of earlier ones are dropped. */
   #turn = 0;
@@ -108,14 +118,29 @@ export class RaftGrading extends anyLanguage(LitElement) {
     this.additions = additions;
     const putAside = exercise && (await this.#readExercise(exerciseText(exercise.file)));
     if (saved) {
-      this.#desk.work = merged(this.#desk.work, saved.answers);
+      this.#dropped.push(saved);
+      this.requestUpdate();
     }
     this.#start(saved?.problem, notice, putAside);
   }
 
+  /** Applies the dropped answers, once there is an exercise. Returns a notice for each file of another exercise. */
+  #useAnswers(): string[] {
+    const notices: string[] = [];
+    for (const { named, answers } of this.exercise ? this.#dropped.splice(0) : []) {
+      const title = answers.exercise;
+      if (typeof title === "string" && title !== this.#desk.title) {
+        notices.push(say(words.answers_of_other, { name: named.name, title }));
+      } else {
+        this.#desk.work = merged(this.#desk.work, answers);
+      }
+    }
+    return notices;
+  }
+
   override render() {
     const { results, progress, problem } = this;
-    const waits = !this.exercise && this.#files().length > 0;
+    const waits = !this.exercise && this.#files().length + this.#dropped.length > 0;
     return html`<p class="about">${words.grade_about}</p>
       <div class="cards">${this.#exerciseCard()} ${this.#filesCard()}</div>
       ${progress && !results ? progressBar(progress) : nothing}
@@ -209,8 +234,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
   #turnTo({ text, title }: Exercise): string | undefined {
     const link = fragmentOf(text) ?? text;
     const left = this.#desk;
-    // A file of answers may have come before the first exercise.
-    this.#desk = this.#desks.get(link) ?? (left.title === undefined ? left : emptyDesk());
+    this.#desk = this.#desks.get(link) ?? emptyDesk();
     this.#desk.title = title;
     this.#desks.set(link, this.#desk);
     return left !== this.#desk && hasInput(left.work)
@@ -239,7 +263,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
       this.#worker.stop();
     }
     this.results = undefined;
-    this.notice = notices.filter(Boolean).join(" ");
+    this.notice = [...notices, ...this.#useAnswers()].filter(Boolean).join(" ");
     this.#filesVersion += 1;
     void this.#grade();
   }
