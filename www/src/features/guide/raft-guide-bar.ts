@@ -164,7 +164,8 @@ export class RaftGuideBar extends Part {
 
   override render() {
     const { inspected, frame, guide } = this.controller.state;
-    if (!frame || !guide) {
+    // The student's number opens another cluster, so earlier moves would be lost.
+    if (!frame || !guide || guide.exercise?.asksNumber) {
       return nothing;
     }
     return html`${inspected ? this.#actions(inspected, frame, guide) : nothing}${this.#offers(guide)}${hasForm(guide) ? this.#form(guide) : nothing}`;
@@ -365,7 +366,7 @@ export class RaftGuideBar extends Part {
       next && say(words.value_saved, { value: assignmentText({ key, value: asked ?? "" }) });
     // The fields don't describe a get, so its state names it.
     const isOffered = exercise && hasAsked && operation && !("put" in operation);
-    const ofOther = isOffered ? `${operationText(operation)} → ${said}` : ofEarlier;
+    const ofOther = isOffered && said ? `${operationText(operation)} → ${said}` : ofEarlier;
     return html`<form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
       <b>${words.you}</b>
       ${exercise ? this.#keyField() : nothing}
@@ -407,11 +408,15 @@ export class RaftGuideBar extends Part {
 
   /** Returns the learner's latest request, and its status or answer (`said`). */
   #latest(): { operation?: Operation; said: string; done?: boolean } {
-    const { run, frame } = this.controller.state;
+    const { run, frame, guide } = this.controller.state;
     const you = frame?.view.clients.find(({ id }) => id === PERSON);
     if (you?.current) {
       const said = frame?.view.leader === undefined ? words.no_leader_yet : words.saving;
-      return { operation: you.current.operation, said };
+      // Time stops when the task is solved, so no answer will come.
+      return {
+        operation: you.current.operation,
+        said: guide?.exercise && guide.solved ? "" : said,
+      };
     }
     const notices = run?.look((world) => world.journal(NOTICES)) ?? [];
     const answered = notices.findLast(isMine);
