@@ -61,6 +61,10 @@ export async function openMenu(within, menu) {
   await opener(within, MORE).or(opener(within, "Share")).waitFor();
   const button = opener(within, (await opener(within, menu).isVisible()) ? menu : MORE);
   const list = button.locator(":scope + [popover]");
+  // A dialog that is still open hides its menu.
+  if (await list.getByRole("dialog").isVisible()) {
+    await list.getByRole("dialog").press("Escape");
+  }
   if (!(await list.isVisible())) {
     await button.click();
   }

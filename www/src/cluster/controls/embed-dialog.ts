@@ -5,7 +5,7 @@ import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import embed from "../../../../src/text/en/embed.json" with { type: "json" };
 import { dialogHeader } from "../ui/dialog.js";
 import { manual } from "../ui/manual.js";
-import { returnFocus } from "../ui/menu.js";
+import { coverMenu, returnFocus } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -38,13 +38,18 @@ export class RaftEmbedDialog extends Part {
       <button part="opener" title=${words.embed_about} @click=${this.#open}>
         ${words.embed}
       </button>
-      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${returnFocus} @toggle=${this.#toggled}>
+      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${this.#toggling} @toggle=${this.#toggled}>
         ${dialogHeader(embed.heading, words.close, () => this.#popover()?.hidePopover())}
         <div class="guide">${manual("cluster", embed.guide)}</div>
         ${this.#openings > 0 ? keyed(this.#openings, content) : nothing}
       </div>
     `;
   }
+
+  readonly #toggling = (event: ToggleEvent) => {
+    coverMenu(event);
+    returnFocus(event);
+  };
 
   readonly #toggled = ({ newState }: ToggleEvent) => {
     if (newState === "closed") {

@@ -15,7 +15,7 @@ import { dialogHeader } from "../ui/dialog.js";
 import { choiceField, numberField, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
 import { saveIcon } from "../ui/icons.js";
-import { closeMenuAround } from "../ui/menu.js";
+import { closeMenuAround, coverMenu } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { panel } from "../ui/styles/panel.css.js";
@@ -99,7 +99,7 @@ export class RaftExportDialog extends Part {
       <button part="opener" title=${words.export_about} @click=${this.#open}>
         ${words.export}
       </button>
-      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @toggle=${this.#toggled}>
+      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${coverMenu} @toggle=${this.#toggled}>
         ${dialogHeader(words.export, words.close, () => this.#close())}
         <label class="field">
           <span>${names.content}</span>

@@ -142,8 +142,22 @@ export function returnFocus({ currentTarget }: Event): void {
   }
 }
 
+/**
+ * Hides the menu around a dialog while the dialog is open, so that no click or key reaches a line behind it. The menu
+ * can't close, because it contains the dialog.
+ */
+export function coverMenu({ currentTarget, newState }: ToggleEvent): void {
+  let part = currentTarget as Element | undefined;
+  while (part && !part.closest(".menu")) {
+    part = (part.getRootNode() as Partial<ShadowRoot>).host;
+  }
+  part?.closest(".menu")?.toggleAttribute("data-covered", newState === "open");
+}
+
 function toggling(event: ToggleEvent): void {
   const list = event.currentTarget as HTMLElement;
+  // A dialog that is removed while it is open sends no event.
+  list.removeAttribute("data-covered");
   if (list.toggleAttribute("data-open", event.newState === "open")) {
     for (const line of list.querySelectorAll("[aria-expanded]")) {
       line.setAttribute("aria-expanded", "false");

@@ -12,6 +12,10 @@ export const dialog = css`
     background: var(--_surface);
     color: var(--_ink);
   }
+  /* The menu around a dialog is hidden. */
+  [popover] {
+    visibility: visible;
+  }
   ::backdrop {
     background: rgb(0 0 0 / 30%);
   }

@@ -40,6 +40,9 @@ export const menuStyle = css`
   .menu[data-upwards] {
     translate: 0 -100%;
   }
+  .menu[data-covered] {
+    visibility: hidden;
+  }
   hr {
     margin: 0.375rem 0.5rem;
     border: 0;
