@@ -161,7 +161,7 @@ test("a cluster for each student is tried with fifty numbers", async ({ page }) 
   expect((await savedExercise(page, dialog)).own_seed).toBe(true);
   await expect(dialog.getByText("exercise.json")).toBeInViewport();
 
-  // A later failure is reported, but does not change the choice.
+  // After the file is saved, a failure is reported, but does not change the choice.
   await dialog.getByLabel("It is solved when they").selectOption("no_leader");
   await expect(status).toContainText("Not tested");
   await expect(ownClusters(dialog)).toBeChecked();
@@ -181,6 +181,103 @@ test("the form warns of numbers that pass by doing nothing, or cannot pass", asy
   await ownClusters(dialog).check();
   await expect(status).toContainText(/With \d+ of 50 .* doing nothing solves it/);
   await expect(status).toContainText(/With \d+ of 50 .* your solution does not solve it/);
+});
+
+/** Crashes the first leader so early that some clusters have none yet, puts y = 5, and opens the dialog. */
+async function makeWithPut(page: Page): Promise<Locator> {
+  const cluster = await openPage(page, "?scenario=first-election&seed=1");
+  await goTo(cluster, 220_000);
+  await call(cluster, ({ controller }) => {
+    controller.attempt({ crash: { replica: "leader" } });
+    controller.requests.submit({ put: { key: "y", value: "5" } }, {}).catch(() => undefined);
+  });
+  await use(page, "Make an exercise");
+  return page.getByRole("dialog", { name: "Make an exercise" });
+}
+
+test("the choice of clusters follows the latest trial, until something is handed out", async ({
+  page,
+}) => {
+  const dialog = await makeWithPut(page);
+  const status = dialog.getByRole("status");
+  const goal = dialog.getByLabel("It is solved when they");
+  await expect(status).toContainText("failed the trial");
+  await goal.selectOption("saved");
+  await dialog.getByLabel("Put", { exact: true }).fill("y=5");
+  await expect(ownClusters(dialog)).toBeChecked();
+  await expect(status).toContainText("your solution solves each cluster");
+  await goal.selectOption("new_leader");
+  await expect(status).toContainText("failed the trial");
+  expect((await savedExercise(page, dialog)).own_seed).toBeUndefined();
+  await goal.selectOption("saved");
+  await expect(status).not.toContainText("failed the trial");
+  await expect(ownClusters(dialog)).not.toBeChecked();
+});
+
+test("the goals are about the teacher's last put, unless another was typed", async ({ page }) => {
+  const dialog = await makeWithPut(page);
+  const goal = dialog.getByLabel("It is solved when they");
+  const put = dialog.getByLabel("Put", { exact: true });
+  await expect(goal).toContainText("✓ get y = 5 saved");
+  await goal.selectOption("saved");
+  await expect(put).toHaveValue("y=5");
+  await put.fill("z");
+  await goal.selectOption("new_leader");
+  await expect(dialog.getByRole("alert")).toBeEmpty();
+  await goal.selectOption("saved");
+  await put.fill("z=7");
+  await goal.selectOption("new_leader");
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await page.keyboard.press("Escape");
+  await goTo(page.locator("raft-cluster"), 900_000);
+  await use(page, "Make an exercise");
+  await expect(goal).toContainText("get z = 7 saved");
+});
+
+test("the student's form appears after the number, and does not wait after the end", async ({
+  page,
+}) => {
+  const dialog = await makeWithPut(page);
+  await dialog.getByLabel("It is solved when they").selectOption("own");
+  await dialog.getByRole("textbox", { name: "Condition" }).fill('{"write":"y=5","taken":true}');
+  await dialog.getByLabel("Time limit").fill("1");
+  await ownClusters(dialog).check();
+  await dialog.getByRole("button", { name: "Try it" }).click();
+  const form = page.getByRole("form", { name: "Ask the cluster" });
+  await page.getByLabel("Student number", { exact: true }).fill("1");
+  await expect.soft(form).toBeHidden();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await call(page.locator("raft-cluster"), ({ controller }) => {
+    controller.guide.haste = "faster";
+  });
+  await form.getByRole("button", { name: "Put" }).click();
+  await expect(page.getByLabel("Your code to hand in")).toBeVisible();
+  await expect(form.locator("output")).toBeEmpty();
+});
+
+test("a menu cannot be used behind its dialog", async ({ page }) => {
+  await openPage(page, "?scenario=first-election&seed=1");
+  const share = page.getByRole("button", { name: "Share", exact: true });
+  const copy = page.locator('.entry[aria-label="Copy link"]');
+  const dialog = page.getByRole("dialog");
+  await share.click();
+  for (const name of ["export", "embed", "logs", "exercise"]) {
+    const line = page.locator(`raft-share raft-${name}-dialog [part=opener]`);
+    await line.click();
+    await expect(dialog).toBeVisible();
+    await expect(copy).toBeHidden();
+    await page.keyboard.press("Escape");
+    await expect(dialog).toBeHidden();
+    if (!(await copy.isVisible())) {
+      await share.click();
+    }
+    await line.click();
+    await page.mouse.click(2, 400);
+    await expect(dialog).toBeHidden();
+    await share.click();
+    await expect(copy).toBeVisible();
+    await expect(dialog).toBeHidden();
+  }
 });
 
 test("editing keeps what the form does not show, and the link has no solution", async ({

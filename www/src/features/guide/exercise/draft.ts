@@ -20,7 +20,7 @@ import {
 import { withRequests } from "./offers.js";
 import { type Opening, openingOf, withActionsAfter } from "./opening.js";
 
-export const WRITE = "x=1";
+const WRITE = "x=1";
 const SECONDS = 5;
 /** The time that students get beyond the time that the teacher took. */
 const SPARE_SECONDS = 3;
@@ -57,6 +57,8 @@ export interface Draft {
   readonly fromUs: number;
   readonly before: number;
   readonly goal: Goal;
+  /** The put that the predefined goals are about, such as `x=1`. */
+  readonly write: string;
   readonly may: readonly string[];
   readonly actions: number | undefined;
   readonly seconds: number;
@@ -124,7 +126,8 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
  * Returns a new draft. The teacher's actions are the solution, so the exercise begins before the
  * first of them, or where the teacher took over.
  */
-export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Draft {
+export function freshDraft(basis: Basis): Draft {
+  const { recording, done: all, opening, nowUs } = basis;
   const before = opening?.actions ?? 0;
   const done = all.slice(before);
   const fromUs = opening?.endUs ?? done[0]?.at_us ?? nowUs;
@@ -139,6 +142,7 @@ export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Dra
     fromUs,
     before,
     goal: {},
+    write: lastWrite(basis),
     may: (used.length > 0 ? used : [ALLOWED.crash, ALLOWED.links]).flat(),
     actions: undefined,
     seconds: Math.max(SECONDS, Math.ceil(tookS) + SPARE_SECONDS),
@@ -147,15 +151,29 @@ export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Dra
   });
 }
 
+/** Returns the teacher's last put that a goal can name, or else an example. */
+export function lastWrite({ done, opening }: Basis): string {
+  const puts = done
+    .slice(opening?.actions)
+    .flatMap(({ action }) =>
+      "request" in action && "put" in action.request.operation
+        ? [action.request.operation.put]
+        : [],
+    );
+  const put = puts.findLast(({ key }) => !key.includes("="));
+  return put ? `${put.key}=${put.value}` : WRITE;
+}
+
 /**
  * Converts a task of an existing exercise into a draft for editing. Uses the task of the step
- * `shown`, or else the first task. `stepsUs` has the times of the steps. Returns `undefined` if the
- * exercise has no graded task.
+ * `shown`, or else the first task. `stepsUs` has the times of the steps, and `write` is used unless
+ * the goal has its own. Returns `undefined` if the exercise has no graded task.
  */
 export function draftOf(
   lesson: Lesson,
   shown: number,
   stepsUs: readonly number[],
+  write: string,
 ): Draft | undefined {
   const tasks = gradedTasks(lesson as Script);
   const chosen = tasks.find(({ step }) => step === shown) ?? tasks[0];
@@ -172,6 +190,7 @@ export function draftOf(
     fromUs,
     before: lesson.recording.interventions?.length ?? 0,
     goal,
+    write: nameOf(goal)?.write ?? write,
     may: step.may,
     actions,
     seconds: (until_us - fromUs) / 1e6,
@@ -182,16 +201,16 @@ export function draftOf(
 
 /** Returns the draft with the named goal, and with generated instructions for that goal. */
 export function withGoal(name: KnownGoal, draft: Draft): Draft {
-  const goal = goalOf(name, nameOf(draft.goal)?.write ?? WRITE);
+  const goal = goalOf(name, draft.write);
   const allowed = Object.entries(words.allowed)
     .filter(([group]) => isAllowed(group as Group, draft.may))
     .map(([, text]) => text);
-  const text = sentence(goalText(name, { goal }));
+  const text = sentence(goalText(name, draft));
   const instructions =
     allowed.length > 0 ? say(words.told, { goal: text, allowed: listed(allowed) }) : text;
   return { ...draft, goal, say: instructions };
 }
 
-export function goalText(name: GoalName, { goal }: Pick<Draft, "goal">): string {
-  return say(words.goals[name], { write: (nameOf(goal)?.write ?? WRITE).replace("=", " = ") });
+export function goalText(name: GoalName, { write }: Draft): string {
+  return say(words.goals[name], { write: write.replace("=", " = ") });
 }

@@ -40,13 +40,13 @@ export function goalOf(name: KnownGoal, write: string): Goal {
 }
 
 /**
- * Returns the predefined goal that equals a condition, and its write. Returns `undefined` for a
+ * Returns the predefined goal that equals a condition, and its write if any. Returns `undefined` for a
  * teacher's own condition.
  */
-export function nameOf(goal: Goal): { name: KnownGoal; write: string } | undefined {
+export function nameOf(goal: Goal): { name: KnownGoal; write: string | undefined } | undefined {
   const text = JSON.stringify(goal);
-  const write = writeIn(goal) ?? "x=1";
-  const name = GOAL_NAMES.find((name) => JSON.stringify(goalOf(name, write)) === text);
+  const write = writeIn(goal);
+  const name = GOAL_NAMES.find((name) => JSON.stringify(goalOf(name, write ?? "")) === text);
   return name && { name, write };
 }
 

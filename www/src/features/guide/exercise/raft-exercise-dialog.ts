@@ -5,7 +5,7 @@ import { type GoalView, readLesson } from "../../../../pkg/raftarium.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { plain } from "../../../base/wasm/load.js";
 import { closeIcon } from "../../../cluster/ui/icons.js";
-import { returnFocus } from "../../../cluster/ui/menu.js";
+import { coverMenu, returnFocus } from "../../../cluster/ui/menu.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
@@ -18,13 +18,20 @@ import {
   draftOf,
   fileOf,
   freshDraft,
-  WRITE,
+  lastWrite,
   withGoal,
 } from "./draft.js";
 import { isExercise } from "./exercise.js";
 import { type Beginning, beginningsOf, fields, liesIn } from "./fields.js";
 import { formStyles } from "./form.css.js";
-import { GOAL_NAMES, type GoalName, goalOf, type KnownGoal, nameOf } from "./goals.js";
+import {
+  GOAL_NAMES,
+  type GoalName,
+  goalOf,
+  isAboutWrite,
+  type KnownGoal,
+  nameOf,
+} from "./goals.js";
 import { handOut, type Said } from "./hand-out.js";
 import { badBeginning, beyondReach, doubtOf, trialText, wayOf } from "./solvable.js";
 import { hasFailed, SECONDS_MAX, stepsUs, type Trial, tryNumbers } from "./trial.js";
@@ -84,6 +91,8 @@ export class RaftExerciseDialog extends Part {
   declare private trial: Trial | undefined;
   /** Aborts the running test of student numbers. */
   #trying: AbortController | undefined;
+  /** The task, as `taskOf` describes it, whose trial has failed for this basis. */
+  #failedTask: string | undefined;
   /** The world that the draft was made from. */
   #made: RunningWorld | undefined;
   /** The draft without the teacher's input. */
@@ -106,7 +115,7 @@ export class RaftExerciseDialog extends Part {
 
   override render() {
     return html`<button part="opener" title=${words.make_about} @click=${this.#open}>${words.make}</button>
-      <div popover="manual" role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${returnFocus} @keydown=${this.#keydown}>
+      <div popover role="dialog" tabindex="-1" aria-labelledby="title" @beforetoggle=${this.#toggling} @keydown=${this.#keydown}>
         <header>
           <h2 id="title">${words.make}</h2>
           <button class="plain" aria-label=${words.close} @click=${this.#close}>${closeIcon}</button>
@@ -153,7 +162,7 @@ export class RaftExerciseDialog extends Part {
         <div role="status" aria-busy=${trial?.isRunning ?? false}>
           <p>${verdict || nothing}</p>
           ${trialText(trial).map((text) => html`<p>${text}</p>`)}
-          ${problem === "" && !draft.ownSeed ? html`<p>${this.#typing.choice?.outcome === "failed" ? words.shared_after_trial : words.shared}</p>` : nothing}
+          ${problem === "" && !draft.ownSeed ? html`<p>${this.#failedTask === taskOf(draft) ? words.shared_after_trial : words.shared}</p>` : nothing}
         </div>
       </div>
       ${problem === "" ? handOut(controller, exercise) : nothing}`;
@@ -177,8 +186,8 @@ export class RaftExerciseDialog extends Part {
         return;
       }
       this.trial = trial;
-      if (this.#chosenSeed() === undefined && (hasFailed(trial) || !trial.isRunning)) {
-        this.#typing.choice = { run: this.#made, outcome: hasFailed(trial) ? "failed" : "passed" };
+      if (this.#chosenSeed() === undefined && hasFailed(trial)) {
+        this.#failedTask = taskOf(draft);
         this.#read(basis);
       }
     };
@@ -198,13 +207,13 @@ export class RaftExerciseDialog extends Part {
   #chosenSeed(): boolean | undefined {
     const { values, choice } = this.#typing;
     const { original, ownSeed } = this.#first;
-    return values.ownSeed ?? (original ? ownSeed : choice && choice.outcome === "passed");
+    return values.ownSeed ?? (original ? ownSeed : choice?.ownSeed);
   }
 
   #noteHandedOut(basis: Basis): void {
     this.#typing.noteHandedOut(basis);
     // A later trial must not make the teacher's file differ from the students' link.
-    this.#typing.choice ??= { run: this.#made, outcome: "untried" };
+    this.#typing.choice ??= { run: this.#made, ownSeed: this.draft.ownSeed };
   }
 
   /** Opens the exercise as a student would see it. */
@@ -220,8 +229,15 @@ export class RaftExerciseDialog extends Part {
     return isSeen(this.reached[at]) && !isSeen(this.alone[at]);
   }
 
+  readonly #toggling = (event: ToggleEvent) => {
+    coverMenu(event);
+    returnFocus(event);
+    if (event.newState === "closed") {
+      this.#trying?.abort();
+    }
+  };
+
   readonly #close = () => {
-    this.#trying?.abort();
     this.renderRoot.querySelector<HTMLElement>("[popover]")?.hidePopover();
   };
 
@@ -252,7 +268,7 @@ export class RaftExerciseDialog extends Part {
       return;
     }
     this.#made = controller.run;
-    const kept = this.#kept();
+    const kept = this.#kept(basis);
     const name = kept && nameOf(kept.goal)?.name;
     this.#hasOwnText = kept !== undefined && !(name && withGoal(name, kept).say === kept.say);
     this.draft = kept ?? freshDraft(basis);
@@ -270,6 +286,7 @@ export class RaftExerciseDialog extends Part {
     }
     this.#beginnings = beginningsOf(basis, this.#first, this.#typing.values.beginning);
     this.trial = undefined;
+    this.#failedTask = undefined;
     this.basis = basis;
     this.#show(basis);
   };
@@ -290,22 +307,21 @@ export class RaftExerciseDialog extends Part {
    * Returns a draft of the running exercise, for the shown task or else the first graded task.
    * Returns `undefined` if no exercise runs, or if it has no graded task.
    */
-  #kept(): Draft | undefined {
+  #kept(basis: Basis): Draft | undefined {
     const { source, run, guide } = this.controller.state;
     if (!isExercise(source)) {
       return undefined;
     }
     return run?.look(() => {
       const lesson = readLesson(plain(source) as string);
-      return draftOf(lesson, guide?.at ?? 0, stepsUs(lesson));
+      return draftOf(lesson, guide?.at ?? 0, stepsUs(lesson), lastWrite(basis));
     });
   }
 
   /** Computes which goals are reached with the teacher's actions, and which without any action. */
   #look(basis: Basis): void {
     const { draft } = this;
-    const write = nameOf(draft.goal)?.write ?? WRITE;
-    const goals = [...GOAL_NAMES.map((name) => goalOf(name, write)), draft.goal];
+    const goals = [...GOAL_NAMES.map((name) => goalOf(name, draft.write)), draft.goal];
     const lengthUs = Math.min(draft.seconds, SECONDS_MAX) * 1e6;
     const span = { from_us: draft.fromUs, to_us: draft.fromUs + lengthUs };
     // Simulate to the end of the exercise's time, so that the teacher need not wait for the actions
@@ -334,7 +350,10 @@ export class RaftExerciseDialog extends Part {
   #change(basis: Basis, change: Partial<Values>): void {
     const { goal, write } = this.values;
     // The teacher's text describes this goal, so further actions must not select another.
-    const described = "say" in change && this.#isReached(goal) ? { goal, write } : {};
+    const described =
+      "say" in change && this.#isReached(goal)
+        ? { goal, ...(isAboutWrite(goal) && { write }) }
+        : {};
     this.#typing.change({ ...described, ...change });
     this.said = undefined;
     this.#read(basis);
@@ -350,8 +369,9 @@ export class RaftExerciseDialog extends Part {
     } catch (error) {
       this.problem = fieldError(error, values.goal);
     }
-    // Without a solution there is nothing to try, so the choice stays open.
-    const ownSeed = this.#chosenSeed() ?? isSeen(this.reached.at(-1));
+    // Without a solution there is nothing to try.
+    const mayPass = isSeen(this.reached.at(-1)) && this.#failedTask !== taskOf(this.draft);
+    const ownSeed = this.#chosenSeed() ?? mayPass;
     this.draft = { ...this.draft, ownSeed };
     this.values = { ...values, say: typed.say ?? this.draft.say, ownSeed };
     if (!this.trial || !ownSeed || this.problem !== "" || taskOf(this.draft) !== taskOf(last)) {
@@ -377,8 +397,8 @@ export class RaftExerciseDialog extends Part {
 }
 
 /** Describes the parts of a draft on which its simulations depend, for a comparison. */
-function taskOf({ before, fromUs, seconds, goal, may, actions }: Draft): string {
-  return JSON.stringify([before, fromUs, seconds, goal, may, actions]);
+function taskOf({ before, fromUs, seconds, goal, write, may, actions }: Draft): string {
+  return JSON.stringify([before, fromUs, seconds, goal, write, may, actions]);
 }
 
 function isSeen(goal: GoalView | undefined): boolean {

@@ -15,8 +15,8 @@ const kept = new WeakMap<Controller, Map<string, Typing>>();
 export class Typing {
   /** The fields that the teacher has changed. The others follow the run. */
   values: Partial<Values> = {};
-  /** The choice about students' own clusters that the dialog has made for a run. Only the teacher changes it. */
-  choice: { run: RunningWorld | undefined; outcome: "passed" | "failed" | "untried" } | undefined;
+  /** The choice about students' own clusters with which an exercise from a run was handed out. Only the teacher changes it. */
+  choice: { run: RunningWorld | undefined; ownSeed: boolean } | undefined;
   /** The title of the scenario from which these values were handed out, unless they have changed since. */
   #handedOutFrom: string | undefined;
   readonly #warn = (event: Event) => event.preventDefault();

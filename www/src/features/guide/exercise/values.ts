@@ -2,7 +2,7 @@
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import { errorText, isSimulationError } from "../../../base/wasm/errors.js";
-import { type Draft, WRITE } from "./draft.js";
+import type { Draft } from "./draft.js";
 import {
   ALLOWED,
   type GoalName,
@@ -39,7 +39,7 @@ export function valuesOf(draft: Draft): Values {
     beginning: { before: draft.before, fromUs: draft.fromUs },
     goal: named?.name ?? "own",
     own: named ? EXAMPLE : JSON.stringify(draft.goal),
-    write: named?.write ?? WRITE,
+    write: draft.write,
     say: draft.say,
     may: (Object.keys(ALLOWED) as Group[]).filter((group) => isAllowed(group, draft.may)),
     actions: String(draft.actions ?? ""),
@@ -51,7 +51,7 @@ export function valuesOf(draft: Draft): Values {
 
 /** Returns the draft `first` with these values. Throws if the teacher's own condition is not valid JSON. */
 export function draftWith(values: Values, first: Draft): Draft {
-  const write = values.write.trim().replace(/\s*=\s*/, "=") || WRITE;
+  const write = values.write.trim().replace(/\s*=\s*/, "=") || first.write;
   const checked = values.may.flatMap((group) => ALLOWED[group]);
   return {
     ...first,
@@ -60,6 +60,8 @@ export function draftWith(values: Values, first: Draft): Draft {
     say: values.say.trim(),
     goal:
       values.goal === "own" ? JSON.parse(values.own.trim() || EXAMPLE) : goalOf(values.goal, write),
+    // A mistake in this field must not block the goals that hide the field.
+    write: write.includes("=") ? write : first.write,
     may: [...new Set([...checked, ...withoutGroups(first.may)])],
     actions: values.actions === "" ? undefined : Number(values.actions),
     seconds: Number(values.seconds),
