@@ -135,7 +135,13 @@ fn change(scenario: &mut Value, rng: &mut Pcg32) {
             1 => scenario["story"] = json!(text(rng)),
             2 => scenario["seed"] = json!(number(rng, 53)),
             3 => scenario["network"] = quality(rng),
-            4 => scenario["protocol"] = protocol(rng),
+            4 => {
+                scenario["protocol"] = protocol(rng);
+                // Without the no-op, only reads through the log are valid.
+                if scenario["rules"].to_string().contains("no-opening-entry") {
+                    scenario["protocol"]["reads"] = json!({ "log": {} });
+                }
+            }
             5 => scenario["workload"] = workload(rng),
             6 => scenario["disk"] = json!({ "write_latency": latency(rng) }),
             7 => scenario["timing"]["tick_us"] = json!(100 + rng.below(10_000)),
