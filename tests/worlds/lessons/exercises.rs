@@ -433,9 +433,10 @@ fn codes_are_found_in_texts_as_people_have_them() {
     let text = format!("Ann {begin}\nBen {b} {a}\nCid\n5\" \"{a}");
     let sheet = Sheet::new(&exercise, &text).expect("there are codes");
     let told = sheet.text();
+    // A line for each student, the warning about a shared cluster, and the total.
     assert_eq!(
         (sheet.solved(), told.lines().count()),
-        ((2, 4), 5),
+        ((2, 4), 6),
         "{told}"
     );
     assert!(
