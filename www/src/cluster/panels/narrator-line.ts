@@ -193,7 +193,7 @@ export class RaftNarratorLine extends Part {
       root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", holdsTime(line));
-    this.toggleAttribute("previews", this.controller.state.showsPoster);
+    this.toggleAttribute("previews", this.controller.state.showsPoster === true);
   }
 
   override updated(): void {
