@@ -432,7 +432,7 @@ time.sleep(100)
                 "{said}"
             );
             let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 1 --wait 30 \
-                         --faults delay,loss,partition,pause,kill -- python3 -c '";
+                         --faults delay,loss,partition,pause,kill -- python3 -c \"import os";
             assert!(said.contains(again), "{said}");
         }
     }
