@@ -100,8 +100,10 @@ test("other settings are shown beside ours, and a malformed file says what is wr
   await course.getByRole("spinbutton", { name: "Heartbeat, ms" }).fill("1200");
   await course.getByRole("button", { name: "Run again" }).click();
   await expect(course.getByRole("spinbutton", { name: "Election timeout, ms" })).toHaveValue(
-    "1201",
+    "1210",
   );
+  await done(course);
+  await expect(row(course, "storm")).toHaveCount(2);
   await expect(course.getByRole("alert")).toHaveCount(0);
 });
 

@@ -28,6 +28,8 @@ import { TableRun, tableErrorText } from "./table-run.js";
 /** The minimum time between two announcements of progress to a screen reader. */
 const ANNOUNCE_MS = 5_000;
 const RUNS_MAX = 100;
+/** The replicas round their times down to ticks of this length: `TICK_MS` in `src/course/settings.rs`. */
+const TICK_MS = 10;
 
 const REPLICATION = { quorum_first: words.quorum_first, eager: words.eager };
 const WHERE: Record<Place, string> = {
@@ -166,15 +168,15 @@ export class RaftCourse extends anyDocument(LitElement) {
       min: number,
       max: number,
     ) => numberField(label, choice[name], { min, max }, (value) => set({ [name]: value }));
-    // The heartbeat must stay below the election timeout, so the field that was not typed in gives way.
+    // The heartbeat must stay a tick below the election timeout, so the field that was not typed in gives way.
     const setHeartbeat = (heartbeat_ms: number) =>
-      set({ heartbeat_ms, election_ms: Math.max(choice.election_ms, heartbeat_ms + 1) });
+      set({ heartbeat_ms, election_ms: Math.max(choice.election_ms, heartbeat_ms + TICK_MS) });
     const setElection = (election_ms: number) =>
-      set({ election_ms, heartbeat_ms: Math.min(choice.heartbeat_ms, election_ms - 1) });
+      set({ election_ms, heartbeat_ms: Math.min(choice.heartbeat_ms, election_ms - TICK_MS) });
     return html`<div class="fields" role="group" aria-label=${words.settings_of_the_replicas}>
       ${choiceField(words.replication, choice.replication, REPLICATION, (replication) => set({ replication }))}
       ${choiceField(words.reads, choice.reads, READS, (reads) => set({ reads }))}
-      ${numberField(words.heartbeat_ms, choice.heartbeat_ms, { min: 10, max: 4_999 }, setHeartbeat)}
+      ${numberField(words.heartbeat_ms, choice.heartbeat_ms, { min: 10, max: 5_000 - TICK_MS }, setHeartbeat)}
       ${number(words.ask_again_ms, "retry_ms", 0, 5_000)}
       ${numberField(words.election_after_ms, choice.election_ms, { min: 20, max: 5_000 }, setElection)}
       ${number(words.entries_a_message, "batch", 1, 65_536)}
