@@ -59,9 +59,9 @@ test("each of our inputs opens in its own part of the site", async ({ page }) =>
   await opens(saved("sheet/sheet.json"), "learn");
   await opens('{"lifetime": 5, "replicas": 3, "requests": 10, "mix": 0}', "own");
   await opens(saved("page/progress.json"), "learn");
-  expect(await call(cluster, ({ controller }) => controller.guide.school.progress.isDone(9))).toBe(
-    true,
-  );
+  await expect
+    .poll(() => call(cluster, ({ controller }) => controller.guide.school.progress.isDone(9)))
+    .toBe(true);
   await opens(saved("page/stage.link"), "own");
   await expect(page.getByText("// My replication").first()).toBeVisible();
   await opens(saved("answers/answers.json"), "teachers");
