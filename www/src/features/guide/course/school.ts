@@ -205,7 +205,7 @@ export class School {
   }
 
   /**
-   * The index of the lesson to continue with. Of those that are not done, it is the one that was last
+   * The index of the lesson to continue with. It is the unfinished lesson that was last
    * visited or marked as up next, or else the first. It is `undefined` if all are done.
    */
   get currentLesson(): number | undefined {
