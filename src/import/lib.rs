@@ -156,17 +156,6 @@ pub fn recognise(files: &[File]) -> Result<Recognised, ImportError> {
 /// # Errors
 /// Returns an [`ImportError`] if the files are empty, too long, not recognised or damaged.
 pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, ImportError> {
-    /// The readers, with the strictest first, because nearly any text is accepted as log lines.
-    const READERS: [Reader; 8] = [
-        trace::read,
-        porcupine::read,
-        etcd::trace::read,
-        maelstrom::read,
-        rows::read,
-        shiviz::read,
-        dialects::read,
-        prose::read,
-    ];
     let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
     let chosen = files.iter().zip(wanted(&names));
     let chosen: Vec<&File> = chosen.filter_map(|(it, is)| is.then_some(it)).collect();
@@ -199,14 +188,22 @@ pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, I
         if let Some(initial) = &options.initial {
             draft.set_initial(initial);
         }
-        return Ok(Recognised {
+        texts.retain(|it| !draft.has_read(it));
+        let mut recognised = Recognised {
             form: draft.form,
             assumes_initial: draft
                 .answers
                 .as_ref()
                 .is_some_and(|answers| answers.history.assumes_initial()),
             run: draft.finish()?,
-        });
+        };
+        let run = &mut recognised.run;
+        if passes(run)
+            && let Some(doubt) = doubt_about_unread(texts)
+        {
+            (run.undecided, run.why_undecided) = (true, Some(doubt));
+        }
+        return Ok(recognised);
     }
     unwrapped.transpose()?;
     Err(
@@ -218,6 +215,37 @@ pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, I
             None => ImportError::Unknown(text::title(&names)),
         },
     )
+}
+
+fn passes(run: &Run) -> bool {
+    run.failure.is_none() && !run.undecided
+}
+
+/// Returns the reason why a run cannot pass without the files that it leaves out, if there is one.
+///
+/// Each reader is asked once, which keeps the time linear. Among several logs, a reader prefers one that fails. It has
+/// no such preference among histories, so any history leaves a doubt, even a table that could not be converted.
+fn doubt_about_unread(mut unread: Vec<Text>) -> Option<String> {
+    let doubt = |names: &[&str]| {
+        let names = text::listed(names);
+        format!(
+            "{names} could not be joined with the run, and may show a failure. Import each run by itself"
+        )
+    };
+    for read in READERS {
+        let other = match read(&unread) {
+            Ok(Some(other)) => other,
+            Ok(None) => continue,
+            Err(error) => return Some(error.to_string()),
+        };
+        unread.retain(|it| !other.has_read(it));
+        let why = doubt(&other.files.iter().map(String::as_str).collect::<Vec<_>>());
+        if other.form == Form::History || !other.finish().is_ok_and(|run| passes(&run)) {
+            return Some(why);
+        }
+    }
+    let table = unread.iter().find(|it| it.is_table)?;
+    Some(doubt(&[&table.name]))
 }
 
 fn check_size(texts: &[Text]) -> Result<(), ImportError> {
@@ -243,6 +271,18 @@ pub fn wanted(names: &[&str]) -> Vec<bool> {
 /// The result of a reader. It is `Ok(None)` if the files are not in the reader's format.
 type Reading = Result<Option<Draft>, ImportError>;
 type Reader = fn(&[Text]) -> Reading;
+
+/// The readers, with the strictest first, because nearly any text is accepted as log lines.
+const READERS: [Reader; 8] = [
+    trace::read,
+    porcupine::read,
+    etcd::trace::read,
+    maelstrom::read,
+    rows::read,
+    shiviz::read,
+    dialects::read,
+    prose::read,
+];
 
 fn first_reading(readers: &[Reader], texts: &[Text]) -> Reading {
     let found = readers.iter().find_map(|read| read(texts).transpose());

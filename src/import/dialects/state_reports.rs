@@ -269,11 +269,11 @@ pub(crate) fn judge(draft: &mut Draft) -> Result<(), ImportError> {
         && draft.rules == Rules::Kept
         && let Some(failure) = recorder.run.failure.take()
     {
-        draft.note(format!(
-            "If these replicas are the whole cluster and their logs are complete, a rule is \
-             broken: {}.",
-            failure.what
-        ));
+        draft.rules = Rules::in_doubt(
+            &failure.what,
+            "some state reports may be missing. Give the logs of all replicas, with a report for \
+             each change",
+        );
     }
     if broken.is_some() && draft.run.clock == Clock::Order {
         draft.note("The lines have no times. In the text of the failure, 0.007 s means event 7.");

@@ -101,7 +101,10 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     }
     let mut draft = match &calls {
         Some(calls) if !is_store && logs.is_empty() => {
-            Draft::new(Form::History, [calls.file].into_iter().chain(results))
+            let mut draft = Draft::new(Form::History, [calls.file].into_iter().chain(results));
+            let copies = texts.iter().filter(|it| is_same_history(it, calls.file));
+            draft.files.extend(copies.map(|it| it.name.clone()));
+            draft
         }
         None if !is_store && results.is_none() => return refuse_link(texts),
         _ => Draft::new(Form::Maelstrom, texts),
@@ -201,6 +204,18 @@ fn refuse_link(texts: &[Text]) -> Reading {
         }
         _ => Ok(None),
     }
+}
+
+/// True if both files are among those into which Jepsen writes the history of one run.
+fn is_same_history(one: &Text, other: &Text) -> bool {
+    fn folder<'a>(file: &'a Text) -> Option<&'a str> {
+        let name = file.file_name();
+        match name {
+            "history.edn" | "history.txt" | "jepsen.log" => file.name.strip_suffix(name),
+            _ => None,
+        }
+    }
+    folder(one).is_some() && folder(one) == folder(other)
 }
 
 fn is_node_log(file: &Text) -> bool {

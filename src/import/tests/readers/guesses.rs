@@ -53,6 +53,29 @@ fn two_leaders_whom_no_vote_connects_are_undecided_and_both_shown() {
 }
 
 #[test]
+fn a_file_that_is_left_out_and_may_fail_leaves_the_run_undecided() {
+    let write = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n";
+    let two = |one, other| read_all(Form::History, &[file(one, write), file(other, write)]);
+    assert!(doubt(&two("a.edn", "b.edn")).contains("b.edn"));
+    assert_passes(&two("history.edn", "history.txt"));
+    assert!(doubt(&two("a/history.txt", "b/history.txt")).contains("b/history.txt"));
+
+    let log = file("raft.log", "702ms S0 becomes leader in T1\n");
+    let table = file("h.csv", "client,op,key,value,start,end\na,put,v,1\n");
+    assert!(doubt(&read_all(Form::Lines, &[log, table])).contains("h.csv"));
+
+    // The history's times have no unit, so no log can be joined with it.
+    let with_log = |result: &str| {
+        let log = format!(
+            "=== RUN   TestAgree\n702ms S0 becomes leader in T1\n--- {result}: TestAgree (1.00s)\n"
+        );
+        read_all(Form::History, &[file("a.edn", write), file("out.txt", log)])
+    };
+    assert!(doubt(&with_log("FAIL")).contains("out.txt"));
+    assert_passes(&with_log("PASS"));
+}
+
+#[test]
 fn a_broken_rule_fails_the_run_in_a_group_with_fewer_elections() {
     let tagged = "a 1 leader a x, a 2 leader a x, c 1 follower a y, c 1 follower b y";
     let guessed =

@@ -98,14 +98,15 @@ fn files_without_times_or_names_are_named_by_their_own_votes() {
 }
 
 #[test]
-fn a_missing_majority_is_no_verdict_because_logs_may_be_missing() {
+fn a_missing_majority_is_undecided_because_logs_may_be_missing() {
     let run = with(&[(
         21,
         "n3",
         json!({"term": 3, "role": "leader", "vote": "n3", "log": [1]}),
     )]);
     assert_eq!(failure(&run), "");
-    assert!(has_note(&run, "If these replicas are the whole cluster"));
+    assert!(run.undecided);
+    assert!(run.why_undecided.is_some_and(|why| why.contains("n3")));
 }
 
 #[test]
