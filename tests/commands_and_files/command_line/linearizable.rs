@@ -177,6 +177,22 @@ fn a_table_that_passes_only_if_differently_spelled_writes_are_equal_is_undecided
     assert_eq!(judge(&[], json).0, Some(0));
 }
 
+#[test]
+fn a_table_with_two_spellings_of_true_is_refused() {
+    for (first, second, expected) in [
+        ("true", "True", 2),
+        ("TRUE", "FALSE", 1),
+        ("True", "True", 0),
+    ] {
+        let rows = format!(
+            "client,op,key,value,start,end,ok\na,put,v,{first},0,1,true\na,put,v,{second},2,3,True\nb,get,v,{first},4,5,TRUE"
+        );
+        let (status, said, error) = judge(&[], &rows);
+        assert_eq!(status, Some(expected), "{rows}\n{said}{error}");
+        assert_eq!(error.contains("`True`"), expected == 2, "{error}");
+    }
+}
+
 /// An empty history must be an error, or a log that was never written would pass as linearizable.
 #[test]
 fn a_history_without_operations_is_nothing_to_check() {

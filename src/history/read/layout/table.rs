@@ -1,6 +1,8 @@
 //! Converts a CSV history to JSON. The table has a header with the field names, then one operation or one
 //! event in each record.
 
+use std::collections::BTreeMap;
+
 use csv::{ReaderBuilder, StringRecord, Trim};
 use serde_json::Value as Json;
 use serde_json::value::RawValue;
@@ -96,6 +98,7 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
         has_cell(|cell| cell.eq_ignore_ascii_case("append")) && !has_cell(is_list);
     let (mut json, mut line) = ("\n".repeat(title_lines), title_lines + 1);
     let mut counted = 0;
+    let mut truths = Truths::default();
     for record in records(table, header.delimiter).skip(1).flatten() {
         // The CSV reader reports a record's position as the end of the previous record, so skip any blank
         // lines to find its start.
@@ -129,12 +132,37 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
             .iter()
             .zip(&record)
             .filter(|(name, _)| !name.is_empty());
+        for (name, cell) in fields.clone() {
+            if is_key_field(name) || (is_value_field(name) && !values_are_texts) {
+                truths.add(cell).map_err(|cause| malformed(line, cause))?;
+            }
+        }
         let fields = fields.map(|(name, cell)| {
             field(name, &typed(name, cell, header.delimiter, values_are_texts))
         });
         json.push_str(&object(fields));
     }
     Ok(json)
+}
+
+/// The first spellings of true and of false among a table's keys and values.
+#[derive(Default)]
+struct Truths(BTreeMap<bool, String>);
+
+impl Truths {
+    /// Refuses a second spelling. `true` and `True` may be two strings, and a stale read of one would then pass.
+    fn add(&mut self, cell: &str) -> Result<(), String> {
+        let Ok(truth) = cell.to_ascii_lowercase().parse() else {
+            return Ok(());
+        };
+        let first = self.0.entry(truth).or_insert_with(|| cell.into());
+        if first == cell {
+            return Ok(());
+        }
+        Err(format!(
+            "`{first}` and `{cell}` may be one value or two; spell them alike, or write the history as JSON"
+        ))
+    }
 }
 
 fn is_list(cell: &str) -> bool {
