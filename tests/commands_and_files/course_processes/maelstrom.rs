@@ -45,7 +45,10 @@ fn our_core_passes_every_stage() {
         .expect("it can be started");
     let printed = program::stdout(&judged);
     assert!(printed.contains("messages per commit"), "{printed}");
-    assert!(printed.ends_with("all 7 stages pass\n"), "{judged:?}");
+    assert!(
+        printed.contains("all 7 stages pass with seed 1 only"),
+        "{judged:?}"
+    );
 }
 
 /// With this seed, a follower applies several intervals of entries in one step.

@@ -25,6 +25,9 @@ pub(super) struct Ladder {
     /// The error that ended the judging, such as a program that cannot be started.
     #[serde(skip)]
     pub(super) error: Option<String>,
+    /// The only seed that was tried, if the user chose one. The named tests are then left out.
+    #[serde(skip)]
+    pub(super) only_seed: Option<u64>,
 }
 
 /// The result of one stage.
@@ -90,6 +93,7 @@ impl Ladder {
             clean: false,
             real_time_because: None,
             error: None,
+            only_seed: None,
         }
     }
 
@@ -258,8 +262,13 @@ impl Ladder {
         }
     }
 
-    /// Returns the end of the verdict, which names the stages that have passed without reaching most of their tests.
+    /// Returns the end of the verdict, which says if stages have passed without running or reaching most of their tests.
     fn reservation(&self) -> String {
+        if let Some(seed) = self.only_seed
+            && self.clean
+        {
+            return format!(" with seed {seed} only; leave out --seed for a full verdict");
+        }
         let passed = self
             .stages
             .iter()

@@ -43,6 +43,7 @@ pub(super) fn run_with(
     out: &mut impl Write,
 ) -> Result<Exit, CliError> {
     let mut ladder = Ladder::new(&chosen(options, offered)?);
+    ladder.only_seed = options.seed;
     // A result of an earlier submission must not survive, however this process ends.
     gradescope::write_unfinished(&ladder, options)?;
     let mut options = options.clone();

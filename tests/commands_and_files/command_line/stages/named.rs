@@ -38,6 +38,11 @@ fn a_pass_is_a_short_checklist_and_one_seed_runs_no_test() {
     assert!(!stdout(&judged).contains("requests succeeded"));
     let ladder = judge_json(&folder, "--stage elections --lock-step --seed 1 -- ./node");
     assert_eq!(ladder["stages"][0]["tests"], json!([]));
+    let judged = judge(&folder, "--stage elections --lock-step --seed 1 -- ./node");
+    assert!(
+        unwrapped(&judged).contains("passes with seed 1 only"),
+        "{judged:?}"
+    );
     let judged = judge(&folder, "--test old-vote -- ./node");
     assert!(
         judged.status.success() && stdout(&judged).ends_with("the test passes\n"),
