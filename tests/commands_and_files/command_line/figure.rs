@@ -46,6 +46,17 @@ fn a_doubt_is_in_the_text_and_the_json() {
 }
 
 #[test]
+fn the_picture_of_a_quiz_has_no_answers() {
+    let picture = |first_line: &str, flags: &[&str]| {
+        let table = file("quiz.txt", &format!("{first_line}\na: 1 2\nb: 1"));
+        let output = raftarium(&[&["figure", table.to_str().unwrap(), "--out"], flags].concat());
+        stdout(&output).to_owned()
+    };
+    assert_eq!(picture("# quiz", &[]), picture("", &["--no-answers"]));
+    assert_ne!(picture("# quiz", &[]), picture("", &[]));
+}
+
+#[test]
 fn an_impossible_table_has_an_answer_but_no_link() {
     let table = file("falling-terms.txt", "a: 2 1");
     let path = table.to_str().unwrap();
