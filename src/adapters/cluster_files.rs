@@ -22,7 +22,7 @@ const ROOT_FOLDERS: [&str; 3] = ["", "static", "public"];
 /// The most folders of an address that may be the site's own folder on its server.
 const SITE_DEPTH_MAX: usize = 8;
 
-const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader can download. \
+pub(super) const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader could download. \
     Publish a copy without those fields, or the exercise's link.";
 
 /// A page whose clusters may name files.
@@ -80,27 +80,31 @@ impl PageFiles<'_> {
     /// Returns a warning if the element would refuse the file, or if the file gives a solution away.
     pub(super) fn fault_of(&self, path: &Path) -> Option<String> {
         let name = path.to_string_lossy().replace(char::is_control, " ");
-        match self.has_solution(path) {
+        match has_solution(self.host, &self.root.join(path)) {
             Ok(has_solution) => has_solution.then(|| format!("{name} {HAS_SOLUTION}")),
             Err(reason) => Some(format!("{name} can't be opened: {reason}")),
         }
     }
+}
 
-    /// Fails with the reason why the element would refuse the file.
-    fn has_solution(&self, path: &Path) -> Result<bool, String> {
-        let bytes_max = Document::JSON_BYTES_MAX;
-        let mut bytes = Vec::new();
-        self.host
-            .open(&self.root.join(path))
-            .and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes))
-            .map_err(|error| unread(&error).to_string())?;
-        if bytes.len() > bytes_max {
-            return Err(format!("it is too long; at most {bytes_max} bytes"));
-        }
-        let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
-        Document::read(&text).map_err(|error| error.to_string())?;
-        Ok(Lesson::read(&text).is_ok_and(|lesson| lesson != lesson.without_solutions()))
+/// True if a file is a lesson with a solution. Fails with the reason why the element would refuse the file.
+pub(super) fn has_solution(host: &dyn Host, path: &Path) -> Result<bool, String> {
+    let bytes_max = Document::JSON_BYTES_MAX;
+    let mut bytes = Vec::new();
+    host.open(path)
+        .and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes))
+        .map_err(|error| unread(&error).to_string())?;
+    if bytes.len() > bytes_max {
+        return Err(format!("it is too long; at most {bytes_max} bytes"));
     }
+    let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
+    Document::read(&text).map_err(|error| error.to_string())?;
+    Ok(is_lesson_with_solution(&text))
+}
+
+/// True if a text is a lesson whose tasks have a `solution` or an `example`.
+pub(super) fn is_lesson_with_solution(text: &str) -> bool {
+    Lesson::read(text).is_ok_and(|lesson| lesson != lesson.without_solutions())
 }
 
 /// Lists the possible places of a file such as `/notes/a.json`, the likeliest first. The site's root may be any folder

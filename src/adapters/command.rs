@@ -42,7 +42,7 @@ pub struct Options {
     #[arg(long)]
     json: bool,
     /// Write a copy of the notes into this folder, with an SVG picture in place of each block. It leaves out
-    /// files that are hidden, ignored by Git or outside the notes, unless you name them.
+    /// private files unless you name them, such as those that are hidden, ignored by Git or hold solutions.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Draw the answers of every table and question, as for a sheet of solutions.

@@ -5,6 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
+use super::cluster_files::has_solution;
 use super::git_rules::GitRules;
 use super::{AdapterError, Host, PathKind};
 
@@ -14,6 +15,10 @@ pub(super) enum Privacy {
     /// Its name, or that of a folder around it, begins with a dot.
     Hidden,
     Ignored,
+    /// Its name ends in `~`, so an editor has kept an earlier draft in it.
+    Backup,
+    /// It is a lesson's JSON file with a task's solution.
+    Solution,
     /// A symbolic link leads outside the root, or to a private file.
     Linked,
 }
@@ -23,6 +28,8 @@ impl Privacy {
         match self {
             Self::Hidden => "hidden",
             Self::Ignored => "ignored by Git",
+            Self::Backup => "an editor's backup",
+            Self::Solution => "an exercise with solutions",
             Self::Linked => "linked to a file that is private or outside the folder",
         }
     }
@@ -57,18 +64,19 @@ impl<'a> PrivacyCheck<'a> {
         let is_folder = self.host.inspect(path).map_err(unread)? == PathKind::Folder;
         let real_root = self.host.canonical(root).map_err(unread)?;
         let spelled = path.strip_prefix(root).unwrap_or(path);
-        if let Some(privacy) = self.by_names(&real_root, spelled, is_folder)? {
+        if let Some(privacy) = self.along(&real_root, spelled, is_folder)? {
             return Ok(Some(privacy));
         }
         let target = self.host.canonical(path).map_err(unread)?;
         let is_public = match target.strip_prefix(&real_root) {
-            Ok(real) => real == spelled || self.by_names(&real_root, real, is_folder)?.is_none(),
+            Ok(real) => real == spelled || self.along(&real_root, real, is_folder)?.is_none(),
             Err(_) => false,
         };
         Ok((!is_public).then_some(Privacy::Linked))
     }
 
-    fn by_names(
+    /// Tests each folder on the way from `root` to `relative`, and then its end.
+    fn along(
         &mut self,
         root: &Path,
         relative: &Path,
@@ -83,6 +91,15 @@ impl<'a> PrivacyCheck<'a> {
             }
             if self.git.ignores(&path, is_folder || path != end)? {
                 return Ok(Some(Privacy::Ignored));
+            }
+            if name.as_encoded_bytes().ends_with(b"~") {
+                return Ok(Some(Privacy::Backup));
+            }
+            let is_json = path
+                .extension()
+                .is_some_and(|it| it.eq_ignore_ascii_case("json"));
+            if is_json && has_solution(self.host, &path) == Ok(true) {
+                return Ok(Some(Privacy::Solution));
             }
         }
         Ok(None)

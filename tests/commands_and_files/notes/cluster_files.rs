@@ -106,6 +106,19 @@ fn a_solution_gets_a_warning_from_the_command_and_from_the_adapters() {
 }
 
 #[test]
+fn a_solution_inside_a_tag_gets_a_warning_too() {
+    let json = EXERCISE.replace('\'', "&#39;");
+    let page = format!(
+        "<script src=\"raftarium.js\"></script>\n<raft-cluster scenario='{json}'></raft-cluster>\n"
+    );
+    let said = warnings(&Notes::with("a.html", page), "a.html");
+    assert!(
+        matches!(&said[..], [it] if it.contains("`solution`")),
+        "{said:?}"
+    );
+}
+
+#[test]
 fn a_copy_has_the_file_or_says_that_it_lacks_it() {
     let notes = Notes::with("notes/a.md", tag("a.json"));
     notes.write("notes/a.json", VALID);

@@ -41,6 +41,27 @@ fn hidden_and_ignored_files_are_left_out_and_listed_in_one_line() {
 }
 
 #[test]
+fn solutions_and_backups_are_copied_only_if_they_are_named() {
+    let notes = course(&[
+        ("course/a.md~", "An earlier draft"),
+        ("course/run.json", r#"{ "replicas": 3 }"#),
+        (
+            "course/sheet.json",
+            include_str!("../../worlds/lessons/majority.json"),
+        ),
+    ]);
+    let output = notes.run("course --out out", 0);
+    assert_eq!(notes.published(), ["a.md", "run.json"]);
+    let line = stdout(&output).lines().next().unwrap();
+    assert!(
+        line.contains("a.md~") && line.contains("sheet.json"),
+        "{line}"
+    );
+    notes.run("course course/sheet.json --out out", 0);
+    assert_eq!(notes.published(), ["a.md", "run.json", "sheet.json"]);
+}
+
+#[test]
 fn all_rules_of_the_repository_count_and_none_from_above_it() {
     let notes = course(&[
         (".gitignore", "*.txt"),
