@@ -34,7 +34,9 @@ const ELSEWHERE = [
   "src/judge/tests/runs/stages/replica",
   "tests/bugs/src/node",
   "tests/commands_and_files/course_processes/flawed.py",
+  "tests/commands_and_files/grading/ready.rs",
   "tests/mit/raft.go",
+  "tests/saved/files/catching-up/codes.txt",
 ];
 /** A file holds a solution if it has most of this many lines of it. */
 const LINES = 9;

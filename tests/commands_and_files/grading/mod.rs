@@ -11,6 +11,7 @@ mod numbers;
 mod office;
 mod platforms;
 mod random;
+mod ready;
 mod tables;
 
 use raftarium::grading::{Grading, GradingOptions, Sheet};

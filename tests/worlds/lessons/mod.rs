@@ -33,7 +33,6 @@ mod exercises;
 mod fairness;
 mod outline;
 mod pictures;
-mod ready;
 #[path = "../../commands_and_files/export/schema.rs"]
 mod schema;
 mod sheets;

@@ -1,4 +1,4 @@
-/** The exercises that are ready to set. `tests/worlds/lessons/ready.rs` has their solutions. */
+/** The exercises that are ready to set. `tests/commands_and_files/grading/ready.rs` solves them. */
 
 import { html, LitElement, nothing } from "lit";
 import exerciseWords from "../../../../src/text/en/exercise.json" with { type: "json" };
