@@ -255,22 +255,24 @@ fn position_of(wanted: &str, keys: &[&str]) -> Option<usize> {
         path.strip_suffix(end)
             .is_some_and(|rest| rest.ends_with('/'))
     };
-    keys.iter().position(|key| *key == wanted).or_else(|| {
-        let mut fitting =
-            (0..keys.len()).filter(|at| ends_in(keys[*at], wanted) || ends_in(wanted, keys[*at]));
-        fitting.next().filter(|_| fitting.next().is_none())
-    })
+    let exact = keys.iter().position(|key| *key == wanted);
+    exact.or_else(|| only_position(keys, |key| ends_in(key, wanted) || ends_in(wanted, key)))
 }
 
 /// Returns the position of the only key that fits an answer if the characters beyond ASCII are ignored. The answer may
 /// be from a time when the file had another encoding, or was decoded in another way.
 fn position_of_respelled(wanted: &str, keys: &[&str]) -> Option<usize> {
-    let fits = |key: &str| {
+    only_position(keys, |key| {
         let mut names = key.rsplit('/').zip(wanted.rsplit('/'));
         names.all(|(name, other)| name == other || is_respelled(name, other))
-    };
+    })
+}
+
+/// Returns the position of the key that fits, if exactly one does.
+fn only_position(keys: &[&str], fits: impl Fn(&str) -> bool) -> Option<usize> {
     let mut fitting = (0..keys.len()).filter(|at| fits(keys[*at]));
-    fitting.next().filter(|_| fitting.next().is_none())
+    let first = fitting.next()?;
+    fitting.next().is_none().then_some(first)
 }
 
 fn is_respelled(one: &str, other: &str) -> bool {
