@@ -330,6 +330,7 @@ test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, (
   const pinned = [
     286_275_285, // The same sentence occurs twice in a row.
     873_401_068, // A leader without a majority appends an attempt that is not followed.
+    800_349_193, // Only one of the two walks hurries through the client's pause.
   ];
   for (const seed of [...seeds(EVERY_CASE ? 40 : 8, 1), ...pinned]) {
     const below = generator(seed + 1);

@@ -70,7 +70,7 @@ export class Replay {
     this.queue = new SentenceQueue();
     this.#reporters = [
       new FaultReporter(this.run.scenario),
-      new RequestReporter(this.#request, clients.request_timeout_us),
+      new RequestReporter(this.#request, clients),
     ];
     this.run.seek({ to: { time_us: us } });
     this.#isSeeking = true;

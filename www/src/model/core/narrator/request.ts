@@ -1,6 +1,6 @@
 /** Reports one request until its answer: its hops, its waits, its retries, and the entries that repeat it. */
 
-import type { CommandView, RequestView, View } from "../../../../pkg/raftarium.js";
+import type { ClientSettings, CommandView, RequestView, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { isViable } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
@@ -22,6 +22,8 @@ import { LateRetry } from "./late-retry.js";
 /** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
 const ATTEMPTS_MAX = { withLeader: 6, without: 1 };
 
+type ClientTimes = Required<Pick<ClientSettings, "request_timeout_us" | "retry_delay_us">>;
+
 export class RequestReporter implements Reporter {
   followedMessages: readonly MessageInFlight[] = [];
   stopsUs: readonly number[] = [];
@@ -31,7 +33,7 @@ export class RequestReporter implements Reporter {
   /** True if the request's next message may leave at any time, because only a disk holds it back. */
   isOnDisk = false;
   readonly #request: CommandView;
-  readonly #timeoutUs: number;
+  readonly #times: ClientTimes;
   readonly #finder: HopFinder;
   readonly #lateRetry: LateRetry;
   readonly #mentions = new Mentions();
@@ -43,6 +45,8 @@ export class RequestReporter implements Reporter {
   #attemptsBefore = 0;
   /** The time at which the client stops waiting for a reply to its latest attempt, if that is known. */
   #deadlineUs: number | undefined;
+  /** The end of the client's pause before its next attempt. It is too late if a frame has passed the pause's start. */
+  #retryUs: number | undefined;
   /** The replica that has left the previous attempt without a reply, if it has. */
   #silent: number | undefined;
   /** The leaders that have been found to lack a majority for the request. */
@@ -56,10 +60,10 @@ export class RequestReporter implements Reporter {
   #isEarly = false;
 
   /** A routine request gets one sentence for all its hops, until something unusual occurs. */
-  constructor(request: CommandView, timeoutUs: number, isRoutine = false) {
+  constructor(request: CommandView, times: ClientTimes, isRoutine = false) {
     this.#isRoutine = isRoutine;
     this.#request = request;
-    this.#timeoutUs = timeoutUs;
+    this.#times = times;
     this.#finder = new HopFinder(request);
     this.#lateRetry = new LateRetry(request);
   }
@@ -95,6 +99,8 @@ export class RequestReporter implements Reporter {
       !isWaiting && followedMessages.length === 0 && view.replicas.some(({ writing }) => writing);
     this.stopsUs = [
       this.#stopUs(hop, current, view),
+      // The next attempt's sentence then has the same picture, however the frames fall.
+      ...(this.#retryUs === undefined ? [] : [this.#retryUs]),
       ...(isWaiting ? this.#appendsUs(change) : []),
     ];
     // A client that has left gets no answer, and does not retry.
@@ -165,7 +171,7 @@ export class RequestReporter implements Reporter {
       : [];
   }
 
-  #noteAttempt({ attempts }: RequestView, { before, view, notices, flight }: Change): void {
+  #noteAttempt({ asked, attempts }: RequestView, { before, view, notices, flight }: Change): void {
     const { client, sequence } = this.#request;
     const was = clientIn(before, client)?.current;
     if (was?.sequence === sequence && was.attempts < attempts) {
@@ -176,9 +182,11 @@ export class RequestReporter implements Reporter {
       this.#deadlineUs = undefined;
       this.#lost = undefined;
     }
+    this.#retryUs =
+      asked === undefined ? (this.#retryUs ?? view.now_us + this.#times.retry_delay_us) : undefined;
     const sent = flight.findLast(({ from }) => from === -client);
     if (sent) {
-      this.#deadlineUs = sent.view.sent_us + this.#timeoutUs;
+      this.#deadlineUs = sent.view.sent_us + this.#times.request_timeout_us;
     }
     const isNewSituation = notices.some(
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
