@@ -224,12 +224,13 @@ fn passes(run: &Run) -> bool {
 /// Returns the reason why a run cannot pass without the files that it leaves out, if there is one.
 ///
 /// Each reader is asked once, which keeps the time linear. Among several logs, a reader prefers one that fails. It has
-/// no such preference among histories, so any history leaves a doubt, even a table that could not be converted.
+/// no such preference among histories, pages or traces, so any of those leaves a doubt, even a table that could not be
+/// converted.
 fn doubt_about_unread(mut unread: Vec<Text>) -> Option<String> {
     let doubt = |names: &[&str]| {
         let names = text::listed(names);
         format!(
-            "{names} could not be joined with the run, and may show a failure. Import each run by itself"
+            "{names} could not be joined with the run, and may show a failure. Import such files separately"
         )
     };
     for read in READERS {
@@ -240,7 +241,8 @@ fn doubt_about_unread(mut unread: Vec<Text>) -> Option<String> {
         };
         unread.retain(|it| !other.has_read(it));
         let why = doubt(&other.files.iter().map(String::as_str).collect::<Vec<_>>());
-        if other.form == Form::History || !other.finish().is_ok_and(|run| passes(&run)) {
+        let is_log = !matches!(other.form, Form::History | Form::Porcupine | Form::Trace);
+        if !is_log || !other.finish().is_ok_and(|run| passes(&run)) {
             return Some(why);
         }
     }

@@ -107,7 +107,19 @@ pub(super) fn read(texts: &[Text]) -> Reading {
             draft
         }
         None if !is_store && results.is_none() => return refuse_link(texts),
-        _ => Draft::new(Form::Maelstrom, texts),
+        Some(calls) => {
+            let is_other_history = |file: &Text| {
+                file.name != calls.file.name
+                    && !is_same_history(file, calls.file)
+                    && may_hold_history(file, results)
+                    && Calls::of(file).is_some()
+            };
+            Draft::new(
+                Form::Maelstrom,
+                texts.iter().filter(|it| !is_other_history(it)),
+            )
+        }
+        None => Draft::new(Form::Maelstrom, texts),
     };
     let log = log.map_or("", |it| &it.body);
     let account = account(&mut draft, texts, log);
@@ -181,7 +193,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
 fn best_history<'a>(texts: &'a [Text], results: Option<&Text>) -> Option<Calls<'a>> {
     let mut histories: Vec<&Text> = texts
         .iter()
-        .filter(|it| results.is_none_or(|other| other.name != it.name) && !is_node_log(it))
+        .filter(|it| may_hold_history(it, results))
         .collect();
     histories.sort_by_key(|it| {
         (
@@ -204,6 +216,10 @@ fn refuse_link(texts: &[Text]) -> Reading {
         }
         _ => Ok(None),
     }
+}
+
+fn may_hold_history(file: &Text, results: Option<&Text>) -> bool {
+    results.is_none_or(|results| results.name != file.name) && !is_node_log(file)
 }
 
 /// True if both files are among those into which Jepsen writes the history of one run.

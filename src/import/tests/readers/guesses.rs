@@ -59,6 +59,12 @@ fn a_file_that_is_left_out_and_may_fail_leaves_the_run_undecided() {
     assert!(doubt(&two("a.edn", "b.edn")).contains("b.edn"));
     assert_passes(&two("history.edn", "history.txt"));
     assert!(doubt(&two("a/history.txt", "b/history.txt")).contains("b/history.txt"));
+    let files = [
+        file("a.edn", write),
+        file("b.edn", write),
+        file("n1.log", "starting"),
+    ];
+    assert!(doubt(&read_all(Form::Maelstrom, &files)).contains("b.edn"));
 
     let log = file("raft.log", "702ms S0 becomes leader in T1\n");
     let table = file("h.csv", "client,op,key,value,start,end\na,put,v,1\n");

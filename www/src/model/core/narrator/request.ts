@@ -99,7 +99,7 @@ export class RequestReporter implements Reporter {
       !isWaiting && followedMessages.length === 0 && view.replicas.some(({ writing }) => writing);
     this.stopsUs = [
       this.#stopUs(hop, current, view),
-      // The next attempt's sentence then has the same picture, however the frames fall.
+      // Otherwise the next attempt's picture would depend on whether time has hurried through the pause.
       ...(this.#retryUs === undefined ? [] : [this.#retryUs]),
       ...(isWaiting ? this.#appendsUs(change) : []),
     ];
