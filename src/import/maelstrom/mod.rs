@@ -100,25 +100,9 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         logs.clear();
     }
     let mut draft = match &calls {
-        Some(calls) if !is_store && logs.is_empty() => {
-            let mut draft = Draft::new(Form::History, [calls.file].into_iter().chain(results));
-            let copies = texts.iter().filter(|it| is_same_history(it, calls.file));
-            draft.files.extend(copies.map(|it| it.name.clone()));
-            draft
-        }
+        Some(calls) if !is_store && logs.is_empty() => history_draft(texts, calls.file, results),
+        Some(calls) => run_draft(texts, calls.file, results),
         None if !is_store && results.is_none() => return refuse_link(texts),
-        Some(calls) => {
-            let is_other_history = |file: &Text| {
-                file.name != calls.file.name
-                    && !is_same_history(file, calls.file)
-                    && may_hold_history(file, results)
-                    && Calls::of(file).is_some()
-            };
-            Draft::new(
-                Form::Maelstrom,
-                texts.iter().filter(|it| !is_other_history(it)),
-            )
-        }
         None => Draft::new(Form::Maelstrom, texts),
     };
     let log = log.map_or("", |it| &it.body);
@@ -216,6 +200,26 @@ fn refuse_link(texts: &[Text]) -> Reading {
         }
         _ => Ok(None),
     }
+}
+
+/// Begins the draft of a history without messages or logs. Jepsen's copies of the history count as read.
+fn history_draft(texts: &[Text], history: &Text, results: Option<&Text>) -> Draft {
+    let mut draft = Draft::new(Form::History, [history].into_iter().chain(results));
+    let copies = texts.iter().filter(|it| is_same_history(it, history));
+    draft.files.extend(copies.map(|it| it.name.clone()));
+    draft
+}
+
+/// Begins the draft of a run with this history. All files count as read, except for other histories.
+fn run_draft(texts: &[Text], history: &Text, results: Option<&Text>) -> Draft {
+    let is_other_history = |file: &Text| {
+        file.name != history.name
+            && !is_same_history(file, history)
+            && may_hold_history(file, results)
+            && Calls::of(file).is_some()
+    };
+    let files = texts.iter().filter(|it| !is_other_history(it));
+    Draft::new(Form::Maelstrom, files)
 }
 
 fn may_hold_history(file: &Text, results: Option<&Text>) -> bool {
