@@ -80,15 +80,23 @@ impl PageFiles<'_> {
     /// Returns a warning if the element would refuse the file, or if the file gives a solution away.
     pub(super) fn fault_of(&self, path: &Path) -> Option<String> {
         let name = path.to_string_lossy().replace(char::is_control, " ");
-        match has_solution(self.host, &self.root.join(path)) {
+        match self.has_solution(path) {
             Ok(has_solution) => has_solution.then(|| format!("{name} {HAS_SOLUTION}")),
             Err(reason) => Some(format!("{name} can't be opened: {reason}")),
         }
     }
+
+    /// Fails with the reason why the element would refuse the file.
+    fn has_solution(&self, path: &Path) -> Result<bool, String> {
+        let bytes = read_document(self.host, &self.root.join(path))?;
+        let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
+        Document::read(&text).map_err(|error| error.to_string())?;
+        Ok(is_lesson_with_solution(&text))
+    }
 }
 
-/// True if a file is a lesson with a solution. Fails with the reason why the element would refuse the file.
-pub(super) fn has_solution(host: &dyn Host, path: &Path) -> Result<bool, String> {
+/// Returns the bytes of a file, unless it is too long for a document.
+fn read_document(host: &dyn Host, path: &Path) -> Result<Vec<u8>, String> {
     let bytes_max = Document::JSON_BYTES_MAX;
     let mut bytes = Vec::new();
     host.open(path)
@@ -97,9 +105,21 @@ pub(super) fn has_solution(host: &dyn Host, path: &Path) -> Result<bool, String>
     if bytes.len() > bytes_max {
         return Err(format!("it is too long; at most {bytes_max} bytes"));
     }
-    let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
-    Document::read(&text).map_err(|error| error.to_string())?;
-    Ok(is_lesson_with_solution(&text))
+    Ok(bytes)
+}
+
+/// True if a file is a lesson with a solution, or a faulty draft of one.
+pub(super) fn reveals_solution(host: &dyn Host, path: &Path) -> bool {
+    let Ok(bytes) = read_document(host, path) else {
+        return false;
+    };
+    let text = raftarium_input::decode_lossy(&bytes);
+    if Lesson::read(&text).is_ok() {
+        return is_lesson_with_solution(&text);
+    }
+    // No reader accepts a draft with a mistake, but a student can still read it.
+    let has = |field| text.contains(&format!("\"{field}\""));
+    has("steps") && has("task") && (has("solution") || has("example"))
 }
 
 /// True if a text is a lesson whose tasks have a `solution` or an `example`.

@@ -5,7 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::cluster_files::has_solution;
+use super::cluster_files::reveals_solution;
 use super::git_rules::GitRules;
 use super::{AdapterError, Host, PathKind};
 
@@ -95,10 +95,9 @@ impl<'a> PrivacyCheck<'a> {
             if name.as_encoded_bytes().ends_with(b"~") {
                 return Ok(Some(Privacy::Backup));
             }
-            let is_json = path
-                .extension()
-                .is_some_and(|it| it.eq_ignore_ascii_case("json"));
-            if is_json && has_solution(self.host, &path) == Ok(true) {
+            // Copies have names such as `sheet.json.bak`.
+            let is_json = name.to_string_lossy().to_lowercase().contains(".json");
+            if is_json && reveals_solution(self.host, &path) {
                 return Ok(Some(Privacy::Solution));
             }
         }

@@ -62,6 +62,27 @@ fn solutions_and_backups_are_copied_only_if_they_are_named() {
 }
 
 #[test]
+fn a_faulty_draft_or_a_renamed_copy_of_an_exercise_is_private_too() {
+    let exercise = include_str!("../../worlds/lessons/majority.json");
+    let misspelled = exercise.replacen(r#""goal""#, r#""gaol""#, 1);
+    let notes = course(&[
+        ("course/misspelled.json", &misspelled),
+        (
+            "course/unclosed.json",
+            exercise.trim_end().trim_end_matches('}'),
+        ),
+        ("course/sheet.JSON.bak", exercise),
+        ("course/chemistry.json", r#"{ "solution": "NaCl" }"#),
+    ]);
+    notes.write(
+        "course/latin.json",
+        [b"// Zo\xeb\n", exercise.as_bytes()].concat(),
+    );
+    notes.run("course --out out", 0);
+    assert_eq!(notes.published(), ["a.md", "chemistry.json"]);
+}
+
+#[test]
 fn all_rules_of_the_repository_count_and_none_from_above_it() {
     let notes = course(&[
         (".gitignore", "*.txt"),
