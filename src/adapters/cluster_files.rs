@@ -108,7 +108,7 @@ fn read_document(host: &dyn Host, path: &Path) -> Result<Vec<u8>, String> {
     Ok(bytes)
 }
 
-/// True if a file is a lesson with a solution, or a faulty draft of one.
+/// True if a file is a lesson with a solution, or a faulty draft of a lesson with a task.
 pub(super) fn reveals_solution(host: &dyn Host, path: &Path) -> bool {
     let Ok(bytes) = read_document(host, path) else {
         return false;
@@ -117,9 +117,10 @@ pub(super) fn reveals_solution(host: &dyn Host, path: &Path) -> bool {
     if Lesson::read(&text).is_ok() {
         return is_lesson_with_solution(&text);
     }
-    // No reader accepts a draft with a mistake, but a student can still read it.
-    let has = |field| text.contains(&format!("\"{field}\""));
-    has("steps") && has("task") && (has("solution") || has("example"))
+    // No reader accepts a draft with a mistake, but a student can still read it. The mistake may be in any field's name.
+    let fields = ["recording", "steps", "task", "goal"];
+    let is_missing = |field: &&str| !text.contains(&format!("\"{field}\""));
+    fields.into_iter().filter(is_missing).count() <= 1
 }
 
 /// True if a text is a lesson whose tasks have a `solution` or an `example`.

@@ -64,16 +64,21 @@ fn solutions_and_backups_are_copied_only_if_they_are_named() {
 #[test]
 fn a_faulty_draft_or_a_renamed_copy_of_an_exercise_is_private_too() {
     let exercise = include_str!("../../worlds/lessons/majority.json");
-    let misspelled = exercise.replacen(r#""goal""#, r#""gaol""#, 1);
     let notes = course(&[
-        ("course/misspelled.json", &misspelled),
         (
             "course/unclosed.json",
             exercise.trim_end().trim_end_matches('}'),
         ),
         ("course/sheet.JSON.bak", exercise),
-        ("course/chemistry.json", r#"{ "solution": "NaCl" }"#),
+        (
+            "course/chemistry.json",
+            r#"{ "steps": [{ "task": "mix", "solution": "NaCl" }] }"#,
+        ),
     ]);
+    for field in ["recording", "steps", "task", "goal", "solution"] {
+        let misspelled = exercise.replace(&format!("\"{field}\""), "\"mistake\"");
+        notes.write(&format!("course/{field}.json"), misspelled);
+    }
     notes.write(
         "course/latin.json",
         [b"// Zo\xeb\n", exercise.as_bytes()].concat(),
