@@ -62,7 +62,7 @@ pub(super) fn latest(names: &[String]) -> Option<&str> {
 pub(super) fn belongs(name: &str, folder: &str) -> bool {
     let is_spare = |it: &str| {
         it.starts_with("independent/")
-            || it.starts_with("test.")
+            || matches!(it, "test.fressian" | "test.jepsen")
             || [".png", "timeline.html"]
                 .iter()
                 .any(|end| it.ends_with(end))
@@ -216,7 +216,7 @@ fn run_draft(texts: &[Text], history: &Text, results: Option<&Text>) -> Draft {
         file.name != history.name
             && !is_same_history(file, history)
             && may_hold_history(file, results)
-            && Calls::of(file).is_some()
+            && (file.is_table || Calls::of(file).is_some())
     };
     let files = texts.iter().filter(|it| !is_other_history(it));
     Draft::new(Form::Maelstrom, files)

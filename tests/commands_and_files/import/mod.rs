@@ -71,16 +71,33 @@ b | 16:00:02.001 b2 [logterm: 2, index: 3] sent MsgVote request to a1 at term 4"
 }
 
 #[test]
-fn a_named_file_of_another_run_is_not_skipped() {
-    let folder = tempfile::tempdir().unwrap();
+fn a_named_file_or_folder_of_another_run_is_not_skipped() {
+    let store = tempfile::tempdir().unwrap();
     let write = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n";
-    let [earlier, later, picture] = ["1/history.edn", "2/history.edn", "2/rate.png"].map(|name| {
-        let file = folder.path().join(name);
+    for name in [
+        "1/history.edn",
+        "1/test.edn",
+        "2/history.edn",
+        "2/independent/0/history.edn",
+        "2/rate.png",
+        "2/test.jepsen",
+    ] {
+        let file = store.path().join(name);
         fs::create_dir_all(file.parent().unwrap()).unwrap();
         fs::write(&file, write).unwrap();
-        file.to_string_lossy().into_owned()
-    });
-    let status = |one, other| raftarium(&["import", "--json", one, other]).status.code();
-    assert_eq!(status(&earlier, &later), Some(2));
-    assert_eq!(status(&later, &picture), Some(0));
+    }
+    for (one, other, status) in [
+        ("1/history.edn", "2/history.edn", 2),
+        ("1/history.edn", "2", 2),
+        ("1", "2", 2),
+        ("1/history.edn", "1/test.edn", 3),
+        ("2/history.edn", "2/rate.png", 0),
+        ("2/history.edn", "2/test.jepsen", 0),
+        ("2/history.edn", "2/independent/0/history.edn", 0),
+        ("2/history.edn", "", 0),
+    ] {
+        let paths = [one, other].map(|name| store.path().join(name).to_string_lossy().into_owned());
+        let output = raftarium(&["import", "--json", &paths[0], &paths[1]]);
+        assert_eq!(output.status.code(), Some(status), "{one} {other}");
+    }
 }

@@ -68,7 +68,9 @@ fn a_file_that_is_left_out_and_may_fail_leaves_the_run_undecided() {
 
     let log = file("raft.log", "702ms S0 becomes leader in T1\n");
     let table = file("h.csv", "client,op,key,value,start,end\na,put,v,1\n");
-    assert!(doubt(&read_all(Form::Lines, &[log, table])).contains("h.csv"));
+    assert!(doubt(&read_all(Form::Lines, &[log, table.clone()])).contains("h.csv"));
+    let files = [file("a.edn", write), file("n1.log", "starting"), table];
+    assert!(doubt(&read_all(Form::Maelstrom, &files)).contains("h.csv"));
 
     // The history's times have no unit, so no log can be joined with it.
     let with_log = |result: &str| {
