@@ -191,6 +191,20 @@ test("answers for another exercise are refused at once, whatever was dropped fir
   await expect(page.getByRole("textbox", { name: "Points", exact: true })).toHaveValue("7");
 });
 
+test("points that arrive in the focused field are replaced by typing, not extended", async ({
+  page,
+}) => {
+  await page.goto("./#teachers");
+  await drop(page, { "exercise.json": EXERCISE, "quiz.csv": sample("canvas-quiz.csv") });
+  const zoes = page.getByLabel(/^Points of Zoë/);
+  await page.getByRole("textbox", { name: "Points", exact: true }).fill("10");
+  // Leaving the total starts the grading, so its results arrive after the focus has moved.
+  await zoes.selectText();
+  await expect(zoes).toHaveValue("10");
+  await page.keyboard.type("3");
+  expect(await zoes.inputValue()).toBe("3");
+});
+
 test("typed points stay with their exercise while another is graded", async ({ page }) => {
   await page.goto("./#teachers");
   await drop(page, { "exercise.json": EXERCISE, "quiz.csv": sample("canvas-quiz.csv") });

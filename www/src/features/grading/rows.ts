@@ -95,9 +95,14 @@ const unlessTyping = directive(
 
     override update({ element }: PropertyPart, [value]: [string]): unknown {
       const input = element as HTMLInputElement;
-      const isTyping = input.matches(":focus") && input.value !== this.#last;
+      const hasFocus = input.matches(":focus");
+      const isTyping = hasFocus && input.value !== this.#last;
       if (value !== this.#last && !isTyping) {
         input.value = value;
+        // A new value moves the caret to its end, where a typed 3 would turn 10 points into 103.
+        if (hasFocus) {
+          input.select();
+        }
       }
       this.#last = value;
       return noChange;
