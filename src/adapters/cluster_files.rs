@@ -117,10 +117,10 @@ pub(super) fn reveals_solution(host: &dyn Host, path: &Path) -> bool {
     if Lesson::read(&text).is_ok() {
         return is_lesson_with_solution(&text);
     }
-    // No reader accepts a draft with a mistake, but a student can still read it. The mistake may be in any field's name.
-    let fields = ["recording", "steps", "task", "goal"];
-    let is_missing = |field: &&str| !text.contains(&format!("\"{field}\""));
-    fields.into_iter().filter(is_missing).count() <= 1
+    // No reader accepts a draft with a mistake, but a student can still read it. Any field may be missing or misspelled.
+    let fields = ["recording", "steps", "task", "goal", "solution"];
+    let is_present = |field: &&str| text.contains(&format!("\"{field}\""));
+    fields.into_iter().filter(is_present).count() > fields.len() / 2
 }
 
 /// True if a text is a lesson whose tasks have a `solution` or an `example`.

@@ -72,7 +72,11 @@ fn a_faulty_draft_or_a_renamed_copy_of_an_exercise_is_private_too() {
         ("course/sheet.JSON.bak", exercise),
         (
             "course/chemistry.json",
-            r#"{ "steps": [{ "task": "mix", "solution": "NaCl" }] }"#,
+            r#"{ "task": "mix", "solution": "NaCl" }"#,
+        ),
+        (
+            "course/begun.json",
+            r#"{ "steps": [{ "task": { "solution": [] } }] }"#,
         ),
     ]);
     for field in ["recording", "steps", "task", "goal", "solution"] {
