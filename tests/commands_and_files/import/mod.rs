@@ -7,7 +7,7 @@ mod support;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::program::raftarium;
+use crate::program::{raftarium, stderr};
 
 fn path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -100,4 +100,7 @@ fn a_named_file_or_folder_of_another_run_is_not_skipped() {
         let output = raftarium(&["import", "--json", &paths[0], &paths[1]]);
         assert_eq!(output.status.code(), Some(status), "{one} {other}");
     }
+    let run = store.path().join("2").to_string_lossy().into_owned();
+    let mistyped = raftarium(&["import", "--json", &run, "typo.edn"]);
+    assert!(stderr(&mistyped).contains("no such file"), "{mistyped:?}");
 }
