@@ -6,7 +6,7 @@ permissions:
   contents: read
 env:
   # The `rust-version` of Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 jobs:
   checks:
     # A fixed image, because the names of packages and the paths of browsers differ between images.

@@ -8,7 +8,7 @@ permissions:
   contents: read
 env:
   # The `rust-version` of Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 jobs:
   first-tier:
     strategy:

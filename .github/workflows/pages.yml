@@ -13,7 +13,7 @@ permissions:
   id-token: write
 env:
   # The `rust-version` of Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 jobs:
   site:
     runs-on: ubuntu-24.04
@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}

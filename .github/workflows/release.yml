@@ -8,7 +8,7 @@ permissions:
   contents: read
 env:
   # The `rust-version` of Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 jobs:
   program:
     strategy:
@@ -32,7 +32,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}
@@ -69,7 +69,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}

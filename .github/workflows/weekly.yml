@@ -7,7 +7,7 @@ permissions:
   contents: read
 env:
   # The `rust-version` of Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 jobs:
   # To repeat a failure, use the `--seed` that the command prints.
   wide:
@@ -28,18 +28,13 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}
       - run: cargo install --locked cargo-audit
       # Only tests/differential uses protobuf 2, through the crate `raft`, and parses only its own messages.
       - run: cargo audit --ignore RUSTSEC-2024-0437
-      # npm has no option to ignore an advisory. extract-zip has no fixed release, and unpacks only the browser that the
-      # tests then run anyway. The releases of Puppeteer that do without it no longer support Node.js 20.
-      - name: Run npm audit, and ignore two advisories of extract-zip
-        run: |
-          npm audit --json > audit.json || cat audit.json
-          jq --exit-status '[.vulnerabilities[].via[] | objects | select(.url | test("GHSA-(jmr9-qjv8-65gv|7pqw-9j4j-h8q3)") | not)] == []' audit.json
+      - run: npm audit
         if: ${{ !cancelled() }}
         working-directory: www

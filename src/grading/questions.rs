@@ -54,7 +54,7 @@ impl GradingQuestion {
         };
         Self {
             submission,
-            why: question.doubt.map(reason).unwrap_or_default(),
+            why: question.doubt.map_or_default(reason),
             likely: keys(&question.likely),
             answer: question.answer.as_ref().map(keys),
         }

@@ -295,13 +295,11 @@ impl Sheet {
         for student in students {
             let is_solved = student.status == GradeStatus::Solved;
             let counted = || student.tasks.iter().filter(|_| is_solved);
-            let number =
-                |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
+            let number = |number: Option<u64>| number.map_or_default(|number| number.to_string());
             let at = counted()
                 .filter_map(|task| task.at_us)
                 .max()
-                .map(decimal_seconds)
-                .unwrap_or_default();
+                .map_or_default(decimal_seconds);
             let row = table
                 .zip(student.row)
                 .map(|(table, row)| &table.rows[row].cells[..]);
@@ -462,9 +460,7 @@ impl GradedStudent {
 
     /// Returns the points awarded to the student as text, which is empty if the points were left open.
     pub(super) fn points_text(&self) -> String {
-        self.points
-            .map(|points| points.text('.'))
-            .unwrap_or_default()
+        self.points.map_or_default(|points| points.text('.'))
     }
 }
 

@@ -83,7 +83,7 @@ mod tests {
             .map(|order| marked.encode_utf16().flat_map(order).collect::<Vec<_>>());
         for bytes in [text.as_bytes(), marked.as_bytes(), &little, &big] {
             assert!(decode(bytes).is_ok_and(|decoded| decoded == text));
-            assert!(decode_lossy(bytes) == text);
+            assert_eq!(decode_lossy(bytes), text);
             assert!(streamed(bytes).is_some_and(|decoded| decoded == text));
         }
     }

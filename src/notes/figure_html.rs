@@ -52,7 +52,7 @@ pub(super) fn wrap(
     if options.shows_answers() {
         figure = figure.set("data-answers", "shown");
     }
-    let link = script.map(script_link).unwrap_or_default();
+    let link = script.map_or_default(script_link);
     figure
         .set("data-tag", kind.tag())
         .set("data-text", text)

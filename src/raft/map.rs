@@ -326,8 +326,8 @@ mod tests {
         let map: SharedMap<u16, &str> = [(2, "b"), (1, "a")].into_iter().collect();
         let model: BTreeMap<u16, &str> = [(2, "b"), (1, "a")].into_iter().collect();
         assert_eq!(
-            postcard::to_allocvec(&map).unwrap(),
-            postcard::to_allocvec(&model).unwrap()
+            postcard::to_vec(&map).unwrap(),
+            postcard::to_vec(&model).unwrap()
         );
     }
 }

@@ -35,8 +35,7 @@ impl Digest {
 
     /// Adds serialisable data to the digest, in a self-delimiting format.
     pub(super) fn add_data(&mut self, data: &impl Serialize) {
-        let buffer = std::mem::take(&mut self.buffer);
-        self.buffer = postcard::to_extend(data, buffer).expect("plain data can be written");
+        postcard::to_extend(data, &mut self.buffer).expect("plain data can be written");
     }
 
     /// Adds an action to the digest: its [tag](Action::tag), followed by its fields.

@@ -72,8 +72,7 @@ impl Language {
                 self.filled(form, &|name| {
                     template
                         .value(values, name)
-                        .map(|value| self.words(value))
-                        .unwrap_or_default()
+                        .map_or_default(|value| self.words(value))
                 })
             }
             Text::List(join, items) => self.joined(*join, items),

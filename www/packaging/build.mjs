@@ -123,7 +123,7 @@ writeFileSync(
       ],
       license: "MIT OR Apache-2.0",
       ...repositoryFields(env),
-      engines: { node: ">=18.3" },
+      engines: { node: ">=26" },
       type: "module",
       customElements: "custom-elements.json",
       bin: { raftarium: "command-line.mjs" },

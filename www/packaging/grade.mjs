@@ -75,7 +75,7 @@ function read(/** @type {string} */ file) {
   const descriptor = file === "-" ? 0 : openSync(file, "r");
   inputs.push(file);
   const chunks = [];
-  for (let left = ClassGrading.bytesMax(file) + 1; left > 0; ) {
+  for (let left = ClassGrading.bytesMax(file) + 1; left > 0;) {
     const chunk = Buffer.alloc(CHUNK_BYTES);
     const length = readSync(descriptor, chunk);
     if (length === 0) break;

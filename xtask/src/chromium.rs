@@ -39,7 +39,7 @@ pub(crate) fn provide() -> Result<bool, Failure> {
         script.arg("--fetch-into").arg(tools::folder());
     }
     let output = script.stderr(Stdio::inherit()).output();
-    let paths = output.map(|output| output.stdout).unwrap_or_default();
+    let paths = output.map_or_default(|output| output.stdout);
     let paths = String::from_utf8_lossy(&paths);
     let Some((browser, driver)) = paths.trim_end().split_once('\n') else {
         return Ok(false);

@@ -3,7 +3,6 @@
 mod install;
 mod list;
 
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::{env, fmt};
 
@@ -25,8 +24,6 @@ pub(crate) struct Program {
     /// The arguments of a call that must succeed. It prints the version if there is a `version_min`.
     probe: &'static [&'static str],
     version_min: Option<Version>,
-    /// The later versions that do not work.
-    versions_refused: Option<Range<Version>>,
     /// The names that its package has in Debian or Ubuntu, in order of preference.
     apt: &'static [&'static str],
     /// The name of its package in Homebrew.
@@ -73,22 +70,16 @@ impl Program {
 
     /// True if the version in this text works.
     fn accepts(&self, text: &str) -> bool {
-        let version = Version::first_in(text);
-        let refused = self.versions_refused.as_ref().zip(version);
-        version >= self.version_min
-            && !refused.is_some_and(|(range, version)| range.contains(&version))
+        Version::first_in(text) >= self.version_min
     }
 }
 
 impl fmt::Display for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.title)?;
-        match (self.version_min, &self.versions_refused) {
-            (Some(min), Some(Range { start, end })) => {
-                write!(f, " {min} to {}.x, or {end} or later", start.major - 1)
-            }
-            (Some(min), None) => write!(f, " {min} or later"),
-            (None, _) => Ok(()),
+        match self.version_min {
+            Some(min) => write!(f, " {min} or later"),
+            None => Ok(()),
         }
     }
 }
@@ -135,17 +126,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_versions_of_node_are_those_of_the_tools() {
-        let lock = include_str!("../../www/package-lock.json");
-        let lock: serde_json::Value = serde_json::from_str(lock).unwrap();
-        for package in ["", "node_modules/vite", "node_modules/rolldown"] {
-            let versions = &lock["packages"][package]["engines"]["node"];
-            assert_eq!(versions, "^20.19.0 || >=22.12.0", "{package}");
-        }
-        for version in ["v20.19.0", "v20.20.2", "v22.12.0", "v23.0.0", "v24.1.0"] {
+    fn the_versions_of_node_are_those_of_the_page() {
+        let package = include_str!("../../www/package.json");
+        let package: serde_json::Value = serde_json::from_str(package).unwrap();
+        assert_eq!(package["engines"]["node"], ">=26");
+        for version in ["v26.0.0", "v26.15.1", "v27.1.0"] {
             assert!(NODE.accepts(version), "{version}");
         }
-        for version in ["v18.20.4", "v20.18.3", "v21.0.0", "v21.7.3", "v22.11.0"] {
+        for version in ["v20.20.2", "v24.1.0", "v25.9.0"] {
             assert!(!NODE.accepts(version), "{version}");
         }
     }

@@ -26,7 +26,7 @@ pub(crate) struct Tool {
 pub(crate) const WASM_PACK: Tool = Tool {
     package: "wasm-pack",
     program: "wasm-pack",
-    version: "0.15.1",
+    version: "0.15.2",
     suitable_series: &["0.14", "0.15"],
     features: None,
 };
@@ -37,7 +37,7 @@ pub(crate) const TEST_RUNNER: Tool = Tool {
     package: "wasm-bindgen-cli",
     // `wasm-pack` looks for the runner beside this program.
     program: "wasm-bindgen",
-    version: "0.2.130",
+    version: "0.2.132",
     suitable_series: &[],
     // The runner only talks to a local browser driver, and needs no TLS.
     features: Some(""),
@@ -63,7 +63,7 @@ pub(crate) const MDBOOK: Tool = Tool {
 };
 
 /// The version of Ruff, which lints and formats Python.
-const RUFF_VERSION: &str = "0.17.5";
+const RUFF_VERSION: &str = "0.17.9";
 
 /// The version of Go with which virtual time is tested. The other checks use the Go on the PATH, which may be older.
 const RECENT_GO_VERSION: &str = "1.26";

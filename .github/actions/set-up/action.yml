@@ -5,7 +5,7 @@ runs:
   steps:
     - uses: actions/setup-node@v6
       with:
-        node-version: 22
+        node-version: 26
         cache: npm
         cache-dependency-path: www/package-lock.json
     - uses: actions/setup-python@v6

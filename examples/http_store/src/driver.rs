@@ -217,7 +217,7 @@ impl Driver {
 /// Sends a datagram. If that fails, or the receiver is unknown, the datagram counts as lost.
 fn send(socket: &UdpSocket, to: Option<&SocketAddr>, datagram: &Datagram) {
     if let Some(to) = to {
-        let bytes = postcard::to_allocvec(datagram).expect("it is plain data");
+        let bytes = postcard::to_vec(datagram).expect("it is plain data");
         let _ = socket.send_to(&bytes, to);
     }
 }

@@ -261,7 +261,7 @@ fn first_look(runner: &mut Runner, notes: &mut Vec<String>) -> Result<Calibratio
         && options.first_node.is_none()
         && let Some(other) = look(0)?.filter(|it| it.run.failure.is_none() && !it.run.undecided)
     {
-        let what = run.failure.map(|it| it.what).unwrap_or_default();
+        let what = run.failure.map_or_default(|it| it.what);
         notes.push(format!(
             "the replicas are named from n0, as in Maelstrom's runs; when they were named from n1, {what}"
         ));

@@ -24,7 +24,7 @@ pub(super) struct Options {
 enum Language {
     /// Python 3.9 or later.
     Python,
-    /// Node.js 18 or later. It runs code from the page's workbench unchanged.
+    /// Node.js 26 or later. It runs code from the page's workbench unchanged.
     Javascript,
     /// Go 1.19 or later.
     Go,

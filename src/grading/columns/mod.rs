@@ -156,7 +156,7 @@ impl Columns {
             .filter_map(|column| value(*column))
             .collect();
         let mut name = printed(name.join(" ").trim());
-        let number = self.number.and_then(value).map(printed).unwrap_or_default();
+        let number = self.number.and_then(value).map_or_default(printed);
         let has_name = self.has_names && name.contains(char::is_alphabetic) && !name.contains('@');
         if name.is_empty() {
             name = if self.shows_row {

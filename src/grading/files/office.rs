@@ -26,7 +26,7 @@ pub(super) fn read(archive: &Archive, part: &mut Parts) -> Result<Option<Content
         Some(kind) if kind.starts_with("text") => {
             return Ok(Some(Content::Prose(paragraphs(
                 &part("content.xml")?,
-                &[b"p", b"h"],
+                &["p", "h"],
             )?)));
         }
         Some(kind) if kind.starts_with("spreadsheet") => return Err(Unread::Spreadsheet),
@@ -44,11 +44,11 @@ pub(super) fn read(archive: &Archive, part: &mut Parts) -> Result<Option<Content
     let Some(main) = stated.as_ref().map(|related| &*related.target).or(usual) else {
         return Ok(None);
     };
-    let (xml, mut root) = (part(main)?, Vec::new());
+    let (xml, mut root) = (part(main)?, String::new());
     visit(&xml, &mut |name, _, _| name.clone_into(&mut root))?;
     match &*root {
-        b"workbook" => xlsx::sheets(main, &xml, part).map(Content::Sheets),
-        b"presentation" => Err(Unread::NoText),
+        "workbook" => xlsx::sheets(main, &xml, part).map(Content::Sheets),
+        "presentation" => Err(Unread::NoText),
         _ => word_text(main, &xml, part).map(Content::Prose),
     }
     .map(Some)
@@ -61,7 +61,7 @@ pub(super) fn relationships(source: &str, part: &mut Parts) -> Vec<Relationship>
     let mut all = Vec::new();
     // The caller reports the parts that it misses, also if the cause is damage here.
     let _ = visit(&xml, &mut |name, tag, _| {
-        if name == b"Relationship" && all.len() < super::FILES_MAX {
+        if name == "Relationship" && all.len() < super::FILES_MAX {
             all.push(Relationship {
                 id: attribute(tag, "Id"),
                 kind: attribute(tag, "Type")
@@ -95,7 +95,7 @@ fn word_text(main: &str, xml: &str, part: &mut Parts) -> Result<String, Unread> 
     const FURTHER: [&str; 5] = ["header", "footer", "footnotes", "endnotes", "comments"];
     const FURTHER_MAX: usize = 64;
     // A field's instruction has the address of a hyperlink.
-    let text_of = |xml: &str| paragraphs(xml, &[b"t", b"instrText"]);
+    let text_of = |xml: &str| paragraphs(xml, &["t", "instrText"]);
     let mut text = text_of(xml)?;
     let further = relationships(main, part)
         .into_iter()
@@ -110,11 +110,11 @@ fn word_text(main: &str, xml: &str, part: &mut Parts) -> Result<String, Unread> 
 }
 
 /// Returns a line for each paragraph. `holders` names the elements that have text.
-fn paragraphs(xml: &str, holders: &[&[u8]]) -> Result<String, Unread> {
+fn paragraphs(xml: &str, holders: &[&str]) -> Result<String, Unread> {
     visit_texts(xml, holders, &mut |name, _, text| match name {
-        b"p" | b"h" | b"br" | b"cr" | b"line-break" => text.push('\n'),
-        b"s" | b"tab" => text.push(' '),
-        b"noBreakHyphen" => text.push('-'),
+        "p" | "h" | "br" | "cr" | "line-break" => text.push('\n'),
+        "s" | "tab" => text.push(' '),
+        "noBreakHyphen" => text.push('-'),
         _ => {}
     })
 }

@@ -30,10 +30,10 @@ pub(super) fn sheets(
 ) -> Result<Vec<Worksheet>, Unread> {
     let (mut tabs, mut first_day) = (Vec::new(), 0.0);
     visit(workbook, &mut |name, tag, _| match name {
-        b"sheet" if tabs.len() <= SHEETS_MAX => {
+        "sheet" if tabs.len() <= SHEETS_MAX => {
             tabs.push(["name", "id", "state"].map(|name| attribute(tag, name)));
         }
-        b"workbookPr" if ["1", "true"].contains(&&*attribute(tag, "date1904")) => {
+        "workbookPr" if ["1", "true"].contains(&&*attribute(tag, "date1904")) => {
             first_day = DAYS_1904;
         }
         _ => {}
@@ -51,7 +51,7 @@ pub(super) fn sheets(
     };
     let mut shared = Vec::new();
     visit(&optional("sharedStrings"), &mut |name, _, text| {
-        if name == b"si" {
+        if name == "si" {
             shared.push(std::mem::take(text));
         }
     })?;
@@ -97,56 +97,52 @@ fn rows(
     for (index, link) in links.iter().enumerate() {
         by_id.insert(link.id.clone(), index);
     }
-    visit_texts(
-        sheet,
-        &[b"t", b"v", b"f"],
-        &mut |name, tag, text| match name {
-            b"f" => formula = std::mem::take(text),
-            b"c" if outcome.is_ok() => {
-                // A cell without a reference such as “AB7” follows the previous cell.
-                let (stated, _) = cells::position(&attribute(tag, "r"));
-                column = stated.max(column + 1);
-                let formula = std::mem::take(&mut formula);
-                match value(tag, std::mem::take(text)) {
-                    None => outcome = Err(Unread::Damaged),
-                    Some(value) if value.is_empty() => {}
-                    Some(value) => {
-                        (*bytes, width) = (*bytes + value.len(), width.max(column));
-                        if *bytes > CODES_BYTES_MAX
-                            || width > COLUMNS_MAX
-                            || width * rows.len() > CELLS_MAX
-                        {
-                            outcome = Err(Unread::TooManyLines);
-                        }
-                        row.resize(column - 1, String::new());
-                        let mut cell = unescaped(&value);
-                        if formula.starts_with("HYPERLINK(") {
-                            cells::add_codes(&mut cell, &formula);
-                        }
-                        row.push(cell);
+    visit_texts(sheet, &["t", "v", "f"], &mut |name, tag, text| match name {
+        "f" => formula = std::mem::take(text),
+        "c" if outcome.is_ok() => {
+            // A cell without a reference such as “AB7” follows the previous cell.
+            let (stated, _) = cells::position(&attribute(tag, "r"));
+            column = stated.max(column + 1);
+            let formula = std::mem::take(&mut formula);
+            match value(tag, std::mem::take(text)) {
+                None => outcome = Err(Unread::Damaged),
+                Some(value) if value.is_empty() => {}
+                Some(value) => {
+                    (*bytes, width) = (*bytes + value.len(), width.max(column));
+                    if *bytes > CODES_BYTES_MAX
+                        || width > COLUMNS_MAX
+                        || width * rows.len() > CELLS_MAX
+                    {
+                        outcome = Err(Unread::TooManyLines);
                     }
+                    row.resize(column - 1, String::new());
+                    let mut cell = unescaped(&value);
+                    if formula.starts_with("HYPERLINK(") {
+                        cells::add_codes(&mut cell, &formula);
+                    }
+                    row.push(cell);
                 }
             }
-            b"row" => {
-                column = 0;
-                number = attribute(tag, "r")
-                    .parse()
-                    .unwrap_or(number.saturating_add(1));
-                let cells = std::mem::take(&mut row);
-                rows.extend((!cells.is_empty()).then_some(Row { number, cells }));
-            }
-            b"hyperlink" if outcome.is_ok() => {
-                // Excel stores the part after the “#” apart from the rest of the address.
-                let target = by_id
-                    .get(&attribute(tag, "id"))
-                    .map_or("", |index| &links[*index].target);
-                let address = format!("{target}#{}", attribute(tag, "location"));
-                outcome = cells::spread(&mut rows, &attribute(tag, "ref"), &address, bytes);
-            }
-            b"mergeCell" => merged.push(attribute(tag, "ref")),
-            _ => {}
-        },
-    )?;
+        }
+        "row" => {
+            column = 0;
+            number = attribute(tag, "r")
+                .parse()
+                .unwrap_or(number.saturating_add(1));
+            let cells = std::mem::take(&mut row);
+            rows.extend((!cells.is_empty()).then_some(Row { number, cells }));
+        }
+        "hyperlink" if outcome.is_ok() => {
+            // Excel stores the part after the “#” apart from the rest of the address.
+            let target = by_id
+                .get(&attribute(tag, "id"))
+                .map_or("", |index| &links[*index].target);
+            let address = format!("{target}#{}", attribute(tag, "location"));
+            outcome = cells::spread(&mut rows, &attribute(tag, "ref"), &address, bytes);
+        }
+        "mergeCell" => merged.push(attribute(tag, "ref")),
+        _ => {}
+    })?;
     outcome?;
     // The hyperlinks follow the merged ranges in the file, but may supply their codes.
     for range in merged {
@@ -222,12 +218,12 @@ impl Styles {
             );
             match name {
                 // The formats after the styles are conditional, and may use the same ids.
-                b"numFmt" if styles.ids.is_empty() && format.len() <= FORMAT_BYTES_MAX => {
+                "numFmt" if styles.ids.is_empty() && format.len() <= FORMAT_BYTES_MAX => {
                     styles.formats.insert(id, format);
                 }
-                b"xf" => styles.ids.push(id),
+                "xf" => styles.ids.push(id),
                 // The styles up to here are templates, to which no cell refers.
-                b"cellStyleXfs" => styles.ids.clear(),
+                "cellStyleXfs" => styles.ids.clear(),
                 _ => {}
             }
         })?;

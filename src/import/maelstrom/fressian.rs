@@ -178,13 +178,14 @@ fn big(bytes: &Value) -> Option<Value> {
 
 /// Converts a list of alternating names and values to a map.
 fn map(mut list: Value) -> Option<Value> {
-    let pairs = list.as_array_mut()?.chunks_exact_mut(2);
+    let (pairs, _) = list.as_array_mut()?.as_chunks_mut();
     let name = |it: &Value| {
         it.as_str()
             .map(String::from)
             .or_else(|| it.as_number().map(ToString::to_string))
     };
     pairs
-        .map(|it| Some((name(&it[0])?, it[1].take())))
+        .iter_mut()
+        .map(|[key, value]| Some((name(key)?, value.take())))
         .collect()
 }

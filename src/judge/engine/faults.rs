@@ -98,7 +98,8 @@ pub(crate) fn plan(settings: &Settings) -> VecDeque<Planned> {
         let kind = kinds
             .get(index(&mut rng, kinds.len().max(1)))
             .and_then(|kind| **kind);
-        let first = Some(index(&mut rng, nodes)).filter(|_| rng.below(3) == 0);
+        let node = index(&mut rng, nodes);
+        let first = (rng.below(3) == 0).then_some(node);
         let minority = 1 + index(&mut rng, (nodes.max(3) - 1) / 2);
         let (count, least_us, most_us) = match kind {
             // These durations are long enough for the other nodes to elect a leader and to commit a write.

@@ -171,9 +171,7 @@ fn written(json: &str, sender: &str) -> Result<Written, &'static str> {
     text.push('}');
     Ok(Written::Message(Message {
         dest: serde_json::from_str(dest).or(Err(NO_MESSAGE))?,
-        kind: serde_json::from_str(body)
-            .map(|it: Body| it.r#type)
-            .unwrap_or_default(),
+        kind: serde_json::from_str(body).map_or_default(|it: Body| it.r#type),
         body: body.into(),
         text: text.replace('\r', " "),
     }))

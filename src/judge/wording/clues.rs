@@ -110,10 +110,7 @@ impl fmt::Display for Undecided<'_> {
                 .into(),
             Doubt::Unusable(reason) => reason.clone(),
             Doubt::VirtualTime { limit, line } => {
-                let at = line
-                    .as_ref()
-                    .map(|line| format!(" at {line}"))
-                    .unwrap_or_default();
+                let at = line.as_ref().map_or_default(|line| format!(" at {line}"));
                 match limit {
                     Limit::BusyLoop => format!(
                         "the loop{at} spins without waiting, so virtual time had to slow it down. \

@@ -162,11 +162,10 @@ impl Logged {
     /// # Panics
     /// Never: the format can encode every command.
     pub fn encode_parts(at_us: u64, command: &Command) -> Arc<[u8]> {
-        let bytes = Vec::with_capacity(command.operation.weight() + 32);
+        let mut bytes = Vec::with_capacity(command.operation.weight() + 32);
         // Postcard encodes a pair like a struct of two fields.
-        postcard::to_extend(&(at_us, command), bytes)
-            .expect("a command is plain data")
-            .into()
+        postcard::to_extend(&(at_us, command), &mut bytes).expect("a command is plain data");
+        bytes.into()
     }
 
     /// Decodes the bytes of a log entry.

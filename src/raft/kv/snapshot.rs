@@ -60,8 +60,9 @@ impl Store {
     }
 
     pub(super) fn snapshot_with_hashes(&self, hashes: &CommandHashes) -> Arc<[u8]> {
-        let head = postcard::to_extend(hashes, vec![NODE_VERSION]);
-        self.encode_after(head.expect("hashes are plain data"))
+        let mut head = vec![NODE_VERSION];
+        postcard::to_extend(hashes, &mut head).expect("hashes are plain data");
+        self.encode_after(head)
     }
 
     /// Like `restore`, but also reads the snapshot's hashes into `hashes`, if it has any.
@@ -96,9 +97,8 @@ impl Store {
             self.sessions.clients()
         };
         let state = (self.log_time_us, &self.pairs, clients);
-        postcard::to_extend(&state, bytes)
-            .expect("a store is plain data")
-            .into()
+        postcard::to_extend(&state, &mut bytes).expect("a store is plain data");
+        bytes.into()
     }
 
     fn decode(snapshot: &[u8], bounds: StoreBounds) -> Result<Self, NotASnapshot> {

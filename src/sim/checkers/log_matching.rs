@@ -40,7 +40,7 @@ impl Seen {
             Payload::Noop => xxh64(&[], seed),
             Payload::Command(command) => xxh64(command, seed | 1),
             Payload::Membership(membership) => {
-                let bytes = postcard::to_allocvec(membership).expect("plain data can be written");
+                let bytes = postcard::to_vec(membership).expect("plain data can be written");
                 xxh64(&bytes, seed | 2)
             }
         };

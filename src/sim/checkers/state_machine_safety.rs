@@ -188,7 +188,7 @@ impl StateMachineSafety {
 
 /// Hashes an entry, including its index. Different entries almost certainly have different hashes.
 fn hash(entry: &Entry) -> u64 {
-    let bytes = postcard::to_allocvec(entry).expect("plain data can be written");
+    let bytes = postcard::to_vec(entry).expect("plain data can be written");
     xxh64(&bytes, 0)
 }
 

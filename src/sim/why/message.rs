@@ -194,7 +194,7 @@ fn of_its_kind(
         }
         RaftBody::AppendAccepted { match_index, .. } => {
             Explanation::new(sentence!(would_learn, to, from, match_index))
-                .then(after.map(|_| sentence!(not_enough)).unwrap_or_default())
+                .then(after.map_or_default(|_| sentence!(not_enough)))
                 .by("§5.3")
         }
         RaftBody::AppendRejected { prev_log_index, .. }

@@ -154,7 +154,5 @@ fn commands(server: &Server, first: LogIndex, count: usize) -> Vec<String> {
     let entries = (first.0..)
         .take(count)
         .map(|index| log.get(LogIndex(index)));
-    entries
-        .map(|entry| entry.map(short).unwrap_or_default())
-        .collect()
+    entries.map(|entry| entry.map_or_default(short)).collect()
 }

@@ -38,7 +38,7 @@ fn names_in(text: &str) -> Vec<String> {
         let lines: Vec<&str> = text.lines().take(error.line.saturating_sub(1)).collect();
         Script::read(&lines.join("\n"))
     });
-    script.map(|script| script.names).unwrap_or_default()
+    script.map_or_default(|script| script.names)
 }
 
 /// Returns the phrases that begin with the partial word, and can follow the finished ones.

@@ -23,8 +23,7 @@ pub(super) fn draw_message(director: &mut Director, message: &MessageView, fate:
         .cluster
         .world
         .message_detail(message.id)
-        .map(|detail| detail.entries)
-        .unwrap_or_default();
+        .map_or_default(|detail| detail.entries);
     let (title, label) = title_and_label(director, message, &carried);
     director.transcript.draw_arrow(message, title, label, fate);
     director.transcript.last_arrow().fields = fields(director, message, &carried);

@@ -106,7 +106,7 @@ mod with_python {
             );
             run_in(&folder(&format!("flaw-{flaw}")).join("run.html"))
         });
-        assert!(quiet["messages"] == loud["messages"]);
+        assert_eq!(quiet["messages"], loud["messages"]);
         let births: Vec<f64> = list(&loud, "lines")
             .filter_map(|line| {
                 let age: f64 = line["text"].as_str()?.strip_prefix("age ")?.parse().ok()?;

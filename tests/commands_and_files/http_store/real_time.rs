@@ -107,10 +107,8 @@ fn one_command_starts_a_store_that_survives_its_leader_and_a_restart() {
 
     // Only the parent gets this signal, whereas Ctrl-C also reaches the nodes.
     signal("TERM", &all.child.id().to_string());
-    for place in 0..3 {
-        wait_for("the end", || {
-            TcpStream::connect(cluster.addresses[place]).err()
-        });
+    for address in &cluster.addresses[..3] {
+        wait_for("the end", || TcpStream::connect(address).err());
     }
     let _all = cluster.start_all();
     let is_complete = || cluster.status(leader)["store_bytes"] == 300 * 4_096 + 790;

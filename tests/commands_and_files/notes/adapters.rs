@@ -200,9 +200,15 @@ fn the_option_print_chooses_the_view_only_on_paper() {
         let (blocks, _) = filtered(format, &format!("# {options}\n{QUESTIONS}"), &json!([]));
         blocks
     };
-    assert!(figure("opendocument", "print=logs") == figure("opendocument", "view=logs"));
-    assert!(figure("opendocument", "print=logs") != figure("opendocument", ""));
-    assert!(figure("epub", "print=logs") == figure("epub", ""));
+    assert_eq!(
+        figure("opendocument", "print=logs"),
+        figure("opendocument", "view=logs")
+    );
+    assert_ne!(
+        figure("opendocument", "print=logs"),
+        figure("opendocument", "")
+    );
+    assert_eq!(figure("epub", "print=logs"), figure("epub", ""));
 }
 
 /// The filter for pandoc and the plugin for markdown-it get the same cases.

@@ -43,7 +43,7 @@ const INSTALL = {
     const { dependencies } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     const installed = join(folder, "node_modules", Object.keys(dependencies)[0], "package.json");
     const { libc, engines } = JSON.parse(readFileSync(installed, "utf8"));
-    assert.deepEqual([libc, engines], [platform === "linux" ? ["glibc"] : undefined, { node: ">=18.3" }]);
+    assert.deepEqual([libc, engines], [platform === "linux" ? ["glibc"] : undefined, { node: ">=26" }]);
     return ["npx", "--offline", "raftarium"];
   },
   ".zip"(file, folder) {

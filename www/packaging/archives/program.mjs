@@ -92,7 +92,7 @@ const manifest = {
   // With this field npm refuses the package on Alpine, where the program would not start.
   ...(os === "linux" ? { libc: ["glibc"] } : {}),
   // The program itself needs no Node. This is the oldest version with which installing is supported.
-  engines: { node: ">=18.3" },
+  engines: { node: ">=26" },
 };
 chmodSync(join(contents, command), 0o755);
 writeFileSync(join(contents, "README.md"), README);

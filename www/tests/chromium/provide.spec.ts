@@ -26,7 +26,7 @@ const server = createServer(async (request, response) => {
 test("a pair is fetched only if the system's does not work, and again after a failed download", async () => {
   test.skip(platform === "win32", "the stand-ins are scripts");
   const fetched: string[] = [];
-  // With Node.js 26, yauzl 2 stalls on all but tiny files. So package.json overrides its version.
+  // A faulty unpacker may stall on all but tiny files.
   const resources = strToU8(randomBytes(2_000_000).toString("hex"));
   let hasDriver = false;
   const mirror = createServer(({ url = "" }, response) => {

@@ -22,7 +22,7 @@ test(
       for (const part of parts.keys()) {
         const place = { chapter, part };
         guide.school.open(place);
-        for (let hasMore = true; hasMore; ) {
+        for (let hasMore = true; hasMore;) {
           const { at, lesson, textUs, phase } = learner.state;
           const { task, ruling } = lesson.steps[at] ?? {};
           const key = `${part + 1}.${at + 1}`;

@@ -188,7 +188,7 @@ mod tests {
             how_to_install(&[&NODE, &GO, &FIREFOX], "apt-get install", package),
             [
                 "run `apt-get install golang-go firefox-esr`",
-                "get Node.js 20.19 to 20.x, or 22.12 or later from https://nodejs.org"
+                "get Node.js 26.0 or later from https://nodejs.org"
             ]
         );
         assert_eq!(

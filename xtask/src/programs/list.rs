@@ -11,7 +11,6 @@ pub(super) const USUAL: Program = Program {
     places: &[],
     probe: &[],
     version_min: None,
-    versions_refused: None,
     apt: &[],
     brew: None,
     source: "",
@@ -22,9 +21,7 @@ pub(crate) const NODE: Program = Program {
     title: "Node.js",
     names: &["node"],
     probe: &["--version"],
-    // These are the versions of Vite and Rolldown.
-    version_min: Some(Version::new(20, 19)),
-    versions_refused: Some(Version::new(21, 0)..Version::new(22, 12)),
+    version_min: Some(Version::new(26, 0)),
     apt: &["nodejs"],
     brew: Some("node"),
     source: "https://nodejs.org",

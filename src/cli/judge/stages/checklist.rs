@@ -39,10 +39,7 @@ pub(super) fn run(options: &Options, stop: &Arc<AtomicBool>) -> Result<Tested, C
 
 fn attempt(runner: &Runner, shared_files: &mut SharedFiles) -> Result<Tested, CliError> {
     let (options, tests) = (runner.options, runner.options.tests());
-    let stage = options
-        .stage
-        .map(|stage| options.name_of(stage))
-        .unwrap_or_default();
+    let stage = options.stage.map_or_default(|stage| options.name_of(stage));
     let progress = Progress::new(
         options,
         &format!("the named tests of {stage}"),

@@ -12,13 +12,6 @@ const RECORDS_MAX = 1000;
 // The replica has its own globals, and its promises run only when `runPromises` does.
 const context = vm.createContext({}, { microtaskMode: "afterEvaluate" });
 const runPromises = new vm.Script("");
-// Node.js 18 lacks this method.
-vm.runInContext(
-  `if (![].toSpliced) Object.defineProperty(Array.prototype, "toSpliced", {
-    value(...change) { const copy = this.slice(); copy.splice(...change); return copy; },
-  });`,
-  context,
-);
 const runtime = vm.runInContext(
   fs.readFileSync(path.join(__dirname, "runtime.js"), "utf8"),
   context,

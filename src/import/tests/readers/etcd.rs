@@ -248,9 +248,7 @@ fn verdict(mut events: Vec<Value>) -> (String, String) {
     events.sort_by_key(|it| it["ts"].as_u64());
     let lines: Vec<_> = events.iter().map(Value::to_string).collect();
     let run = read_all(Form::EtcdTrace, &[file("all", lines.join("\n"))]);
-    run.failure
-        .map(|it| (it.title, it.what))
-        .unwrap_or_default()
+    run.failure.map_or_default(|it| (it.title, it.what))
 }
 
 fn shortened(event: Value, term: u64) -> Value {

@@ -345,11 +345,7 @@ impl Checker {
             replica.may_lose = None;
         }
         let old_end = replica.log.as_ref().and_then(Log::end);
-        let old_snapshot = replica
-            .log
-            .as_ref()
-            .map(|log| log.snapshot)
-            .unwrap_or_default();
+        let old_snapshot = replica.log.as_ref().map_or_default(|log| log.snapshot);
         let mut snapshot = update.snapshot.map_or(old_snapshot, |snapshot| Snapshot {
             term: snapshot.term.or(term_at_snapshot),
             ..snapshot
@@ -414,7 +410,7 @@ impl Checker {
             // The verdict on a loss rests on the order of a report and a message, which a slow machine can blur.
             failure.misses_deadline |= change.is_back && !self.is_exact;
         }
-        let state = Some(change.new).filter(|_| is_news);
+        let state = is_news.then_some(change.new);
         Observation { state, verdict }
     }
 

@@ -56,9 +56,7 @@ struct Baseline {
 impl Progress {
     pub(super) fn last(&self, judge: &Judge) -> Attempts {
         let client = judge.clients.get(self.client);
-        client
-            .map(|client| client.attempts.clone())
-            .unwrap_or_default()
+        client.map_or_default(|client| client.attempts.clone())
     }
 }
 

@@ -171,7 +171,7 @@ pub(super) fn steps(
     ];
     let blackout: &[Step] = &[Fault(Target::All, Kill), Wait(100_000), Heal, AwaitLeader];
     let parts: &[&[Step]] = match kind {
-        StageScript::Named => return settings.test.map(Test::steps).unwrap_or_default(),
+        StageScript::Named => return settings.test.map_or_default(Test::steps),
         StageScript::FirstLeader => &[&[AwaitLeader]],
         StageScript::Requests => &[
             &[NewKey, Ask(Read), Ask(WrongCas), Ask(Write), Ask(Read)],

@@ -168,7 +168,7 @@ impl NodeConfig {
 impl Identity {
     /// Returns the hash that every message and record carries.
     pub(super) fn fingerprint(&self) -> u64 {
-        let bytes = postcard::to_allocvec(self);
+        let bytes = postcard::to_vec(self);
         xxh64(&bytes.expect("the fields are plain data"), 0)
     }
 

@@ -63,7 +63,7 @@ pub(super) fn encode(kind: Kind, cluster: u64, value: &impl Serialize) -> Vec<u8
     let mut bytes = Vec::with_capacity(128);
     bytes.resize(HEADER_BYTES, 0);
     let contents = Contents { cluster, value };
-    let mut bytes = postcard::to_extend(&contents, bytes).expect("the value is plain data");
+    postcard::to_extend(&contents, &mut bytes).expect("the value is plain data");
     if kind.version() == MARKED_VERSION {
         bytes = with_marks(&bytes);
     }

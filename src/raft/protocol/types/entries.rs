@@ -413,8 +413,8 @@ mod tests {
             }
             assert_eq!(shared, own);
             assert_eq!(format!("{shared:?}"), format!("{expected:?}"));
-            let bytes = postcard::to_allocvec(&shared).unwrap();
-            assert_eq!(bytes, postcard::to_allocvec(&expected).unwrap());
+            let bytes = postcard::to_vec(&shared).unwrap();
+            assert_eq!(bytes, postcard::to_vec(&expected).unwrap());
             assert_eq!(postcard::from_bytes::<Entries>(&bytes), Ok(own));
         }
     }

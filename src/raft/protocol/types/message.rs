@@ -375,11 +375,7 @@ mod tests {
                 body,
             };
             let bytes = [&[1, 2, 3], bytes].concat();
-            assert_eq!(
-                postcard::to_allocvec(&message).unwrap(),
-                bytes,
-                "{message:?}"
-            );
+            assert_eq!(postcard::to_vec(&message).unwrap(), bytes, "{message:?}");
             assert_eq!(postcard::from_bytes(&bytes), Ok(message));
         }
     }

@@ -140,7 +140,7 @@ impl World {
         // In some worlds messages are serialised, so that replicas share no memory.
         let input = match input {
             Input::Receive(message) if self.seed.is_multiple_of(3) => {
-                let bytes = postcard::to_allocvec(&message).unwrap();
+                let bytes = postcard::to_vec(&message).unwrap();
                 Input::Receive(postcard::from_bytes(&bytes).unwrap())
             }
             input => input,

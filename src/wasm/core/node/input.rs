@@ -74,7 +74,7 @@ pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
             }
         }
     }
-    // Election timeouts need no secure randomness, and Node.js 18 has no global `crypto`.
+    // Election timeouts need no secure randomness.
     let seed = seed.unwrap_or_else(|| js_sys::Math::random().to_bits());
     Ok(Options { config, seed })
 }

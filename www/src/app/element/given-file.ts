@@ -42,7 +42,7 @@ async function decoded(file: () => Blob): Promise<Reading> {
 async function bodyOf({ body }: Response): Promise<Blob | undefined> {
   const reader = body?.getReader();
   const chunks: BlobPart[] = [];
-  for (let bytes = 0; bytes <= FILE_BYTES_MAX; ) {
+  for (let bytes = 0; bytes <= FILE_BYTES_MAX;) {
     const chunk = (await reader?.read())?.value;
     if (!chunk) {
       return new Blob(chunks);

@@ -75,6 +75,7 @@ export class BuiltStory implements StoryActions {
     }
     this.#attach();
     const words = frame.querySelector<HTMLElement>(".raft-words, .raft-slide");
+    // biome-ignore lint/performance/useDomNodeTextContent: `textContent` would join the paragraphs without a break.
     this.#spoken.textContent = words?.getAttribute("aria-label") ?? words?.innerText ?? "";
     this.changed();
   }

@@ -28,7 +28,7 @@ export function lastChangeUs({ time }: Controller, endUs: number): number | unde
       return JSON.stringify([traffic.count, outline(world.view())]);
     };
     let seen = look();
-    for (let us = world.nowUs; us < endUs; ) {
+    for (let us = world.nowUs; us < endUs;) {
       const { events } = world;
       us = Math.min(endUs, us + SLOT_US);
       goOn(world, us);

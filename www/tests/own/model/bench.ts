@@ -1,6 +1,6 @@
 /** The workbench in Node, with the page's own judge, interpreter and templates. */
 import { once } from "node:events";
-import module from "node:module";
+import { registerHooks } from "node:module";
 import { sentenceCase } from "../../../src/base/text/names.js";
 import type { Stage } from "../../../src/base/text/stage-names.js";
 import { FAULTS, type Settings } from "../../../src/features/own/judge/protocol.js";
@@ -8,14 +8,7 @@ import type { Workbench } from "../../../src/features/own/workbench/workbench.js
 import { textIn, textsIn } from "../../rendered.js";
 import { resolve } from "./imports.mjs";
 
-// Our hook runs before Playwright's only if both are of one kind. Node.js 20 has only the older kind.
-if ("registerHooks" in module && typeof module.registerHooks === "function") {
-  module.registerHooks({ resolve });
-} else {
-  module.register("./imports.mjs", import.meta.url);
-}
-// Node.js 20 has no `navigator`.
-globalThis.navigator ??= { hardwareConcurrency: 1, userAgent: "" } as Navigator;
+registerHooks({ resolve });
 // Vite would insert this constant.
 Object.assign(globalThis, { __RAFTARIUM_SOLUTIONS__: true });
 export const page = {

@@ -1,7 +1,7 @@
 // Resolves the imports of the judge that need Vite or a browser. `bench.ts` registers this hook with Node.
 import { readFileSync } from "node:fs";
 
-/** @type {import("node:module").ResolveHook} */
+/** @type {import("node:module").ResolveHookSync} */
 export function resolve(specifier, context, next) {
   const isInJudge = context.parentURL?.includes("/src/features/own/judge/");
   if (isInJudge && specifier.endsWith("?raw")) {

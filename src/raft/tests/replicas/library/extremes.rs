@@ -167,7 +167,10 @@ fn no_number_that_a_driver_gives_is_too_large() {
             cluster.step(1, input);
             cluster.settle();
         }
-        assert!(cluster.replica(1).proposal_decision(usize::MAX) != ProposalDecision::LogFull);
+        assert_ne!(
+            cluster.replica(1).proposal_decision(usize::MAX),
+            ProposalDecision::LogFull
+        );
         cluster
             .replica(1)
             .compact_decision(LogIndex(number), number);

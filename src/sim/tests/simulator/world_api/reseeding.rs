@@ -42,7 +42,7 @@ fn only_the_new_seed_decides_the_future() {
     for first_seed in 1..=4 {
         assert!(future(first_seed, 7) == expected, "{first_seed}");
     }
-    assert!(future(7, 8) != expected);
+    assert_ne!(future(7, 8), expected);
 }
 
 #[test]

@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/lanes.json" with { type: "json" };
 import type { Look } from "../drawn.js";
 import { keyName } from "../model/descriptions.js";
 import type { Band, Lanes } from "../model/lanes.js";
-import { grouped, onTracks } from "../model/sorted.js";
+import { onTracks } from "../model/sorted.js";
 import { contradicting } from "../model/spans.js";
 import type { Fault, Run } from "../run.js";
 
@@ -181,7 +181,7 @@ function keyRows({ run }: Lanes): Content[] {
     const { called_us = 0, ended_us = run.end_us } = run.operations[at] ?? {};
     return { from_us: called_us, to_us: ended_us };
   };
-  return [...grouped(run.operations.keys(), (at) => run.operations[at]?.key ?? "")]
+  return [...Map.groupBy(run.operations.keys(), (at) => run.operations[at]?.key ?? "")]
     .sort(([a], [b]) => Number(b === wrong) - Number(a === wrong) || compare(a, b))
     .flatMap(([key, all]) =>
       [all.filter((at) => involved.has(at)), all.filter((at) => !involved.has(at))]
@@ -201,7 +201,7 @@ function clientRows(lanes: Lanes, allClients: boolean, rowsMax: number): Content
     return [];
   }
   const { operations } = lanes.run;
-  const asked = grouped(operations.keys(), (at) => operations[at]?.client);
+  const asked = Map.groupBy(operations.keys(), (at) => operations[at]?.client);
   return clientGroups(lanes, allClients, rowsMax).map((group, _, { length }) => ({
     name: group.length === 1 ? lanes.name(group[0]) : length > 1 ? `+${group.length}` : words.all,
     lanes: group,

@@ -1,7 +1,7 @@
 /** Places the judge's linearization of the operations on the time axis. */
 import type { Span } from "../../../picture/canvas/time-scale.js";
 import type { Run } from "../run.js";
-import { countUntil, grouped } from "./sorted.js";
+import { countUntil } from "./sorted.js";
 
 /**
  * The index of an operation in the run, and a moment at which the operation can have taken effect.
@@ -21,7 +21,7 @@ export class Order {
 
   constructor({ operations, order = [], end_us }: Run) {
     const all = order.map((at) => ({ at, us: end_us }));
-    this.#byKey = grouped(all, ({ at }) => operations[at]?.key ?? "");
+    this.#byKey = Map.groupBy(all, ({ at }) => operations[at]?.key ?? "");
     for (const points of this.#byKey.values()) {
       // Upper bound: an operation took effect before its own answer, and before the answer of any
       // later operation in its key's order. Only answers with the outcome `ok` count.

@@ -8,17 +8,6 @@ export function countUntil<T>(all: readonly T[], us: number, time: (it: T) => nu
   return countBefore(all.length, (at) => time(all[at] as T) <= us);
 }
 
-/** Groups items like `Map.groupBy`, which Node 20 lacks. */
-export function grouped<T, Name>(all: Iterable<T>, nameOf: (it: T) => Name): Map<Name, T[]> {
-  const groups = new Map<Name, T[]>();
-  for (const it of all) {
-    const group = groups.get(nameOf(it)) ?? [];
-    groups.set(nameOf(it), group);
-    group.push(it);
-  }
-  return groups;
-}
-
 /**
  * Assigns time spans to as few tracks as possible without overlap. If that needs more than `most`
  * tracks, spans overlap on the last one.

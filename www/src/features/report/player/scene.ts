@@ -9,7 +9,7 @@ import { Spotlight } from "../../../picture/scene/spotlight.js";
 import { cuts } from "../model/cuts.js";
 import type { Lane, Lanes } from "../model/lanes.js";
 import { impliedAt, logAt } from "../model/log.js";
-import { countUntil, grouped } from "../model/sorted.js";
+import { countUntil } from "../model/sorted.js";
 import type { Fault } from "../run.js";
 import type { Flying, Playback } from "./playback.js";
 
@@ -51,7 +51,7 @@ export function labelOf(kind: string): string {
 /** In a still picture, the equal messages on a link are drawn as one, with their number. */
 function stillMessagesAt(playback: Playback, us: number): Message[] {
   const { lanes } = playback;
-  const groups = grouped(playback.drawnAt(us), ({ from, to, kind, isHeld, sent_us }) =>
+  const groups = Map.groupBy(playback.drawnAt(us), ({ from, to, kind, isHeld, sent_us }) =>
     JSON.stringify([from, to, kind, isHeld, lanes.roleAt(from, sent_us)?.term]),
   );
   return [...groups.values()].map((equal) => {

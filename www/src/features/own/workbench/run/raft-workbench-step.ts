@@ -11,7 +11,6 @@ import { say, shown } from "../../../../base/text/say.js";
 import { RUN_REPORT } from "../../../../base/text/stage-names.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import { withCode } from "../../../report/code-spans.js";
-import { grouped } from "../../../report/model/sorted.js";
 import { FIELDS, type Field, hasEnded } from "../../trace/protocol.js";
 import { awayIcon, crossIcon } from "../icons.js";
 import { WorkbenchPart, workbenchStyle } from "../part.js";
@@ -263,7 +262,7 @@ export class WorkbenchStep extends WorkbenchPart {
       <dl>
         ${printed ? item(words.printed, printed) : nothing}
         ${input}
-        ${[...grouped(sent.slice(0, SENT_MAX), ({ text }) => text)].map(([text, alike]) => item(shown(words.sent_to, { names: alike.map(receiver) }), text))}
+        ${[...Map.groupBy(sent.slice(0, SENT_MAX), ({ text }) => text)].map(([text, alike]) => item(shown(words.sent_to, { names: alike.map(receiver) }), text))}
         ${trace?.saved === undefined ? nothing : item(words.saved, jsonText(trace.saved))}
       </dl>
       <p class="notes muted">${notes.filter(Boolean).join(" ")}</p>

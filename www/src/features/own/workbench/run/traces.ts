@@ -1,7 +1,6 @@
 /** Fetches the traces of a recording's steps as they are needed, and turns them into marks for the editor. */
 import words from "../../../../../../src/text/en/workbench.json" with { type: "json" };
 import { say } from "../../../../base/text/say.js";
-import { grouped } from "../../../report/model/sorted.js";
 import { traceSteps } from "../../judge/workers.js";
 import { type Instrumented, instrument, type Probe } from "../../trace/instrument.js";
 import type { Trace } from "../../trace/protocol.js";
@@ -111,7 +110,7 @@ export class Traces {
       ),
     );
     const skipped = probes.filter((probe) => !ran.has(probe) && lines.has(probe.line));
-    const changes = grouped(
+    const changes = Map.groupBy(
       this.get(step)?.changes ?? [],
       ({ stack: [probe = 0] }) => probes[probe]?.line ?? 1,
     );
@@ -176,7 +175,7 @@ export class Traces {
 
 /** Sums up the changes that one line has made. A line in a loop may change a field several times. */
 function noteOf(changes: Trace["changes"]): string {
-  const fields = grouped(changes, ({ field }) => field);
+  const fields = Map.groupBy(changes, ({ field }) => field);
   const texts = [...fields].map(([field, all]) => {
     const [from = "", to = ""] = [all[0]?.from, all.at(-1)?.to];
     const indices = all.flatMap(({ entries }) => entries ?? []);
