@@ -68,6 +68,7 @@ async function portIn(/** @type {NodeJS.ReadableStream} */ output) {
 
 /** Returns the Chrome for Testing that our Playwright was made for, and fetches it first if necessary. */
 async function chromeForTesting(/** @type {string} */ tools) {
+  // The library needs our `yauzl` on a system without `unzip`, and our `proxy-agent` behind a proxy.
   const { Browser, computeExecutablePath, install } = await import("@puppeteer/browsers");
   const list = new URL("browsers.json", import.meta.resolve("playwright-core/package.json"));
   /** @type {{ name: string, browserVersion: string }[]} */
