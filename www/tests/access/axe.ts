@@ -24,6 +24,10 @@ export async function violations(page: Page, scope: Scope = {}): Promise<string[
     const [outer, inner, ...rest] = within;
     const context: Axe.ContextSpec =
       outer && inner ? { fromShadowDom: [outer, inner, ...rest] } : (outer ?? document);
+    // A menu's line is named by its label. This rule takes the line's description and shortcut for parts of that label.
+    axe.configure({
+      rules: [{ id: "label-content-name-mismatch", selector: ":not(button.entry)" }],
+    });
     const { violations } = await axe.run(context, {
       // Describing the elements that pass would take longer than checking them.
       resultTypes: ["violations"],
