@@ -178,3 +178,18 @@ test("a guide on a slide keeps within its author's height", async ({ page }) => 
   await figure.evaluate((it) => it.style.setProperty("height", "450px"));
   await expect(figure.locator(".guided")).toHaveJSProperty("scrollHeight", 450);
 });
+
+test("a guide is fitted even if it opens without changing its figure's size", async ({ page }) => {
+  const figure = page.locator("raft-cluster");
+  await page.route("**/*.wasm", async (route) => {
+    await figure.and(page.locator("[data-fitted]")).waitFor();
+    await route.continue();
+  });
+  await notes(
+    page,
+    `<div class="reveal ready"><div class="slides" style="width: 960px; height: 700px">
+    <section class="present">${guideTag('scenario="partition" style="height: 500px; overflow: hidden"')}`,
+  );
+  await ready(figure);
+  await expect(figure).toHaveAttribute("data-fitted", "guide");
+});

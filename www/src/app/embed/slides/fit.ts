@@ -43,6 +43,28 @@ export function keepFitted(figure: HTMLElement, prepare = () => {}): void {
   }
   // Figures have other heights on paper, and printing does not wait for a frame.
   paper.addEventListener("change", fitAll);
+  if (figure.matches("raft-cluster")) {
+    followKind(figure as RaftCluster);
+  }
+}
+
+/** Fits a cluster again when its guide opens or closes, which need not change its size. */
+function followKind(cluster: RaftCluster): void {
+  let kind = kindOf(cluster);
+  const observer = {
+    stateChanged() {
+      if (kind !== kindOf(cluster)) {
+        kind = kindOf(cluster);
+        fitSoon();
+      }
+    },
+  };
+  // With the light script, the controller arrives later, and may already have its guide.
+  cluster.controller?.observe(observer);
+  cluster.addEventListener("raft-ready", () => {
+    cluster.controller.observe(observer);
+    observer.stateChanged();
+  });
 }
 
 function fitSoon(): void {
@@ -68,6 +90,7 @@ function fit(slide: HTMLElement, figures: HTMLElement[]): void {
     [
       room,
       innerWidth / innerHeight,
+      ...figures.map(kindOf),
       ...[slide, ...figures].flatMap((each) => [each.offsetWidth, each.scrollHeight]),
     ].join();
   for (const figure of figures) {
