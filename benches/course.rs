@@ -6,8 +6,9 @@
 //! cargo bench --bench course
 //! ```
 
-use raftarium::course::{Choice, Figure, Reads, Row, Table, shipped};
-use raftarium::sim::scenario::ReplicationMode;
+use raftarium_course::{Figure, Row, Table};
+use raftarium_runs::test_file::{Choice, Reads, shipped};
+use raftarium_sim::scenario::ReplicationMode;
 
 const FILES: [&str; 4] = [
     "simple-reads",

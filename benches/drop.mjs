@@ -64,7 +64,7 @@ async function drop(files) {
  * heartbeat is lost.
  */
 async function log(count) {
-  const sample = await readFile(new URL("../src/import/tests/readers/files/raft.log", import.meta.url), "utf8");
+  const sample = await readFile(new URL("../src/extras/import/tests/readers/files/raft.log", import.meta.url), "utf8");
   const lines = sample.slice(sample.indexOf("007000")).split("\n").filter((it) => /^\d{6} /.test(it));
   for (let beat = 0; lines.length < count; beat += 1) {
     const [sent, came] = [0, 2].map((it) => `${20_000 + 4 * beat + it}`.padStart(6, "0"));

@@ -11,8 +11,8 @@ mod model;
 
 use std::time::Instant;
 
-use raftarium::figure::STEPS_MAX;
-use raftarium::rng::Pcg32;
+use raftarium_figures::tables::STEPS_MAX;
+use raftarium_raft::rng::Pcg32;
 
 fn main() {
     // Without `--bench`, only check that the benchmark runs.

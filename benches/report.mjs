@@ -17,7 +17,7 @@ import { launch, quantile, traced } from "./browser.mjs";
 
 const things = process.argv[2] === "operations" ? "operations" : "messages";
 const run = things === "operations" ? longHistory() : longRun();
-const viewer = await readFile(new URL("../src/cli/judge/viewer.html", import.meta.url), "utf8");
+const viewer = await readFile(new URL("../src/cli/programs/judge/viewer.html", import.meta.url), "utf8");
 const report = viewer.replace('{"judged_run":0}', () => JSON.stringify(run));
 const folder = await mkdtemp(join(tmpdir(), "raftarium-"));
 const file = join(folder, "report.html");

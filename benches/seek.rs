@@ -22,9 +22,9 @@ use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Instant;
 
-use raftarium::rng::Pcg32;
-use raftarium::sim::scenario::{Scenario, Workload};
-use raftarium::sim::{Moment, SeekRequest, SeekTo, Timeline};
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::scenario::{Scenario, Workload};
+use raftarium_sim::{Moment, SeekRequest, SeekTo, Timeline};
 use serde_json::{Value, json};
 
 /// An allocator that counts the bytes in use.

@@ -18,7 +18,7 @@ const TEST_FILES = [
   "070-crash-leader",
   "110-partition-hard",
   "160-advanced-all",
-].map((name) => fileURLToPath(new URL(`../src/course/shipped/${name}.json`, import.meta.url)));
+].map((name) => fileURLToPath(new URL(`../src/runs/test_file/shipped/${name}.json`, import.meta.url)));
 const SCHEMES = ["light", "dark"];
 
 /** The time between two frames of the animation, and its rest after each result. */
@@ -113,7 +113,7 @@ async function showCourse(page) {
 /** Opens a failure that the judge has found in the current report viewer. */
 async function showReport(page) {
   const read = (path) => readFile(new URL(path, import.meta.url), "utf8");
-  const viewer = await read("../src/cli/judge/viewer.html");
+  const viewer = await read("../src/cli/programs/judge/viewer.html");
   const run = await read("../tests/saved/judged/old-answer.json");
   await page.setContent(viewer.replace('{"judged_run":0}', () => run.replaceAll("<", "\\u003c")));
   await page.getByRole("application").waitFor();

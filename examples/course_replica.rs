@@ -24,11 +24,11 @@ use std::time::Instant;
 use std::{env, io, mem};
 
 use base64ct::{Base64, Encoding as _};
-use raftarium::course;
-use raftarium::sim::scenario::{ReadMode, ReplicationMode};
 use raftarium_raft::kv::node::{NodeConfig, NodeError, Outcome, RequestId};
 use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Node, Operation};
 use raftarium_raft::{Lease, LogIndex, Payload, ReplicaId, Replication, Settings};
+use raftarium_runs::test_file;
+use raftarium_sim::scenario::{ReadMode, ReplicationMode};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use socket2::SockRef;
@@ -66,7 +66,7 @@ struct Process {
     socket: UdpSocket,
     /// The sorted names of the replicas. A replica's id is the index of its name.
     names: Vec<String>,
-    settings: course::Settings,
+    settings: test_file::Settings,
     /// The time of the last tick.
     now_us: u64,
     /// The `MID` of every request received so far, so that duplicates are ignored.
@@ -109,7 +109,7 @@ impl Process {
         let names = Vec::from_iter(ids.iter().cloned().collect::<BTreeSet<_>>());
         let id = ReplicaId(names.partition_point(|name| *name < ids[0]).try_into()?);
         let voters = (0..u16::try_from(names.len())?).map(ReplicaId);
-        let settings = course::Settings::default();
+        let settings = test_file::Settings::default();
         let mut config = NodeConfig::new("course", id, voters);
         config.settings = protocol_settings(&settings);
         config.key_bytes_max = COMMAND_BYTES_MAX.into();
@@ -334,9 +334,9 @@ impl Process {
 
 /// Returns the settings with which the simulated replicas run the course's test files.
 fn protocol_settings(
-    course::Settings {
+    test_file::Settings {
         timing, protocol, ..
-    }: &course::Settings,
+    }: &test_file::Settings,
 ) -> Settings {
     Settings {
         heartbeat_ticks: timing.heartbeat_ticks,

@@ -6,11 +6,10 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use raftarium::course::{
-    Choice, FileRuns, Reads as ReadsChosen, SEEDS_MAX, Table, TestFile, formats, shipped,
-};
-use raftarium::entrance::InputKind;
-use raftarium::sim::scenario::ReplicationMode;
+use raftarium_course::{FileRuns, SEEDS_MAX, Table, formats};
+use raftarium_runs::entrance::InputKind;
+use raftarium_runs::test_file::{Choice, Reads as ReadsChosen, TestFile, shipped};
+use raftarium_sim::scenario::ReplicationMode;
 
 use super::input::{self, Input};
 use super::{CliError, Exit, number_in, seeds, write_json};

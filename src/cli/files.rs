@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-pub(super) use raftarium::adapters::error::{unread, unwritten};
+pub(super) use raftarium_figures::adapters::error::{unread, unwritten};
 
 use super::CliError;
 

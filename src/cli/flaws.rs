@@ -3,10 +3,10 @@
 use std::io::Write;
 
 use clap::Args;
-use raftarium::adversary::Changes;
-use raftarium::flaw::Flaw;
-use raftarium::raft::variant::Variant;
-use raftarium::sim::scenario::{RuleName, Rules};
+use raftarium_adversary::Changes;
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::variant::Variant;
+use raftarium_sim::scenario::{RuleName, Rules};
 
 use super::{CliError, Exit, did_you_mean, write_json};
 

@@ -5,10 +5,10 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::{ArgGroup, Args};
-use raftarium::entrance::InputKind;
-use raftarium::grading::{self, Grading, GradingOptions, ResultsFormat};
-use raftarium::lesson::Lesson;
-use raftarium::sim::scenario::ScenarioError;
+use raftarium_grading::{Grading, GradingOptions, ResultsFormat};
+use raftarium_runs::entrance::InputKind;
+use raftarium_runs::lesson::Lesson;
+use raftarium_sim::scenario::ScenarioError;
 
 use super::input::Input;
 use super::output::{Existing, Force, Output, Refusal};
@@ -88,7 +88,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         canvas: options.canvas,
         answers: answers
             .as_mut()
-            .map(|input| input.text(grading::ANSWERS_BYTES_MAX))
+            .map(|input| input.text(raftarium_grading::ANSWERS_BYTES_MAX))
             .transpose()?,
     };
     let faulty = |error: ScenarioError| match (&*error.path, &read.first) {
@@ -180,7 +180,7 @@ fn add(
         &[InputKind::RunLink, InputKind::Codes, InputKind::Homework],
     )?;
     let name = input.name().to_string_lossy().into_owned();
-    let bytes = input.bytes(grading::bytes_max(&name))?;
+    let bytes = input.bytes(raftarium_grading::bytes_max(&name))?;
     read.paths.push(path.to_owned());
     if !in_folder {
         read.first.get_or_insert(input);

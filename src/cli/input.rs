@@ -5,14 +5,15 @@ use std::error::Error;
 use std::io::{self, ErrorKind, Read, Write as _};
 use std::path::{Path, PathBuf};
 
-use raftarium::entrance::InputKind;
-use raftarium::figure::Table;
-use raftarium::sim::scenario::Shipped;
-use raftarium::story;
+use raftarium_figures::entrance::{kind_of, kind_of_link};
+use raftarium_figures::story;
+use raftarium_figures::tables::Table;
 use raftarium_input::{NotTextError, decode_lossy, decode_stream};
+use raftarium_runs::entrance::InputKind;
+use raftarium_sim::scenario::Shipped;
 
-use super::judge::quoted;
 use super::{CliError, files, scenarios};
+use crate::programs::judge::quoted;
 
 /// This many bytes of an input are kept to recognise it, because a pipe can't be read again.
 const HEAD_BYTES: u64 = 16 << 20;
@@ -87,7 +88,7 @@ impl Input {
         let text = self.text(bytes_max)?;
         match self.misplaced() {
             // An address would pass for the empty log of a replica named “https”.
-            Some(error) if InputKind::of_link(&text).is_some() => return Err(error),
+            Some(error) if kind_of_link(&text).is_some() => return Err(error),
             Some(doubt) if text.parse::<Table>().is_ok() => {
                 writeln!(
                     io::stderr(),
@@ -100,7 +101,7 @@ impl Input {
     }
 
     pub(super) fn kind(&self) -> Option<InputKind> {
-        InputKind::of(&decode_lossy(&self.head))
+        kind_of(&decode_lossy(&self.head))
     }
 
     pub(super) fn name(&self) -> PathBuf {
@@ -184,7 +185,7 @@ fn link(argument: &Path) -> Option<&str> {
     let is_file_name = !text.contains(['#', '%'])
         && (1..=EXTENSION_LETTERS_MAX).contains(&end.len())
         && end.bytes().all(|byte| byte.is_ascii_lowercase());
-    (!is_file_name && !argument.exists() && InputKind::of_link(text).is_some()).then_some(text)
+    (!is_file_name && !argument.exists() && kind_of_link(text).is_some()).then_some(text)
 }
 
 fn at_most(reader: impl Read, bytes_max: usize) -> io::Result<Vec<u8>> {

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 
 use clap::Args;
 use indicatif::ProgressBar;
-use raftarium::entrance::InputKind;
-use raftarium::history::{
+use raftarium_history::{
     Answer, Completion, FailingPart, Fitting, Guess, History, HistoryError, Initial, Operation,
     Record, Value, Verdict,
 };
 use raftarium_input::plain::counted;
+use raftarium_runs::entrance::InputKind;
 use serde_json::{Value as Json, json};
 
 use super::input::Input;

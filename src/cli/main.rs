@@ -11,26 +11,26 @@
 //! | 3 | undecided or incomplete: a limit was reached, or `judge` was interrupted |
 //! | 141 | the output pipe was closed before there was a verdict |
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+#![forbid(unsafe_code)]
+
 mod course;
 mod export;
 mod figure;
 mod files;
 mod flaws;
-mod go;
-mod go_test;
 mod grade;
 mod help;
 mod import;
 mod input;
-mod judge;
 mod linearizable;
 mod link;
-mod maelstrom;
 mod new;
 mod notes;
 mod notices;
 mod output;
 mod picture;
+mod programs;
 mod replay;
 mod run;
 mod scenarios;
@@ -42,7 +42,6 @@ mod story;
 mod swarm;
 mod terminal;
 mod usage;
-mod virtual_time;
 mod work;
 
 use std::error::Error;
@@ -54,10 +53,12 @@ use std::process::ExitCode;
 use std::str::FromStr;
 
 use clap::{FromArgMatches as _, Parser, Subcommand};
-use raftarium::adversary::Failure;
-use raftarium::history::Value;
-use raftarium::sim::property::violation::{Violation, blamed_disks};
-use raftarium::sim::{Timeline, World};
+use raftarium_history::Value;
+use raftarium_runs::case::Failure;
+use raftarium_sim::property::violation::{Violation, blamed_disks};
+use raftarium_sim::{Timeline, World};
+
+use self::programs::{go_test, judge, maelstrom};
 
 /// Test your Raft under faults, read its logs, and simulate clusters.
 #[derive(Parser)]
@@ -191,9 +192,9 @@ enum CliError {
     #[error("{0}: {1}")]
     Input(String, Box<dyn Error>),
     #[error(transparent)]
-    Settings(raftarium::sim::scenario::ScenarioError),
+    Settings(raftarium_sim::scenario::ScenarioError),
     #[error(transparent)]
-    Import(#[from] raftarium::judge::import::ImportError),
+    Import(#[from] raftarium_import::ImportError),
     #[error("key {key:#} is not decided after {after}")]
     Undecided { key: Value, after: String },
     #[error("cannot write the output: {}", files::unwritten(.0))]
@@ -214,7 +215,7 @@ impl CliError {
 const CLOSED_PIPE_STATUS: u8 = 141;
 
 /// Runs the subcommand that the arguments of the process name.
-pub(crate) fn main() -> ExitCode {
+fn main() -> ExitCode {
     let mut out: io::BufWriter<Box<dyn Write>> = io::BufWriter::new(Box::new(io::stdout().lock()));
     if let Some(format) = notes::pandoc_format() {
         return status(notes::run_filter(&format, &mut out), out.flush()).into();
@@ -293,7 +294,7 @@ fn did_you_mean<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> String
 }
 
 /// The greatest seed. JavaScript must be able to represent every seed exactly.
-const SEED_MAX: u64 = raftarium::raft::NUMBER_MAX;
+const SEED_MAX: u64 = raftarium_raft::NUMBER_MAX;
 /// The upper bound for numeric options that have no other limit.
 const COUNT_MAX: u64 = 1_000_000_000_000_000;
 
@@ -338,7 +339,7 @@ fn differs_from_us(timeline: &Timeline) -> Option<u64> {
 
 /// Returns the warning that a run differs from its recording from `from_us` on.
 fn differs(from_us: u64) -> String {
-    let from = raftarium::text::seconds(from_us);
+    let from = raftarium_text::seconds(from_us);
     format!("made by another version of Raftarium, or by hand: the run differs from {from} on")
 }
 

@@ -1,16 +1,15 @@
-//! `raftarium notes`, and the filter for pandoc. [`raftarium::adapters`] does the work, and this module gives it the
+//! `raftarium notes`, and the filter for pandoc. [`raftarium_figures::adapters`] does the work, and this module gives it the
 //! files and the environment of the process.
 
-use std::env;
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, Cursor, IsTerminal as _, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::thread;
+use std::{env, thread};
 
-pub(super) use raftarium::adapters::command::Options;
-use raftarium::adapters::{AdapterError, Host, PathKind, Verdict, command, pandoc};
+pub(super) use raftarium_figures::adapters::command::Options;
+use raftarium_figures::adapters::{AdapterError, Host, PathKind, Verdict, command, pandoc};
 
 use super::output::replace;
 use super::{CliError, Exit};

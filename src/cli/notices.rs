@@ -1,11 +1,10 @@
 //! The notices of a simulated run, as `run` and `replay --trace` print them.
 
-use raftarium::raft::variant::Variant;
-use raftarium::sim::action::MessageId;
-use raftarium::sim::notice::{Notice, TraceEvent};
-use raftarium::sim::view::{BodyView, ClientBodyView, Endpoint};
-use raftarium::sim::{CandidateFetch, StrandedFollower, World};
-use raftarium::text;
+use raftarium_raft::variant::Variant;
+use raftarium_sim::action::MessageId;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::view::{BodyView, ClientBodyView, Endpoint};
+use raftarium_sim::{CandidateFetch, StrandedFollower, World};
 use serde::Serialize;
 
 /// A notice (an event of the simulation that is reported to the user), with added texts that describe its
@@ -33,14 +32,14 @@ impl<'a> Explained<'a> {
         };
         Self {
             notice,
-            action: action.map(text::action),
+            action: action.map(raftarium_text::action),
             reason: refusal.as_ref().map(ToString::to_string),
         }
     }
 
     /// Returns the notice in words, or `None` for routine events such as a lost message.
     pub(super) fn line(&self) -> Option<String> {
-        let line = text::event(&self.notice.what)?;
+        let line = raftarium_text::event(&self.notice.what)?;
         Some(match &self.reason {
             Some(reason) => format!("{line} ({reason})"),
             None => line,

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use raftarium::story::{Layout, PictureOptions, StoryView, attributes};
-use raftarium::text::translation::Language;
+use raftarium_figures::story::{Layout, PictureOptions, StoryView, attributes};
+use raftarium_figures::translation::Language;
 
 #[derive(Args)]
 pub(super) struct Appearance {

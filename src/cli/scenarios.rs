@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use raftarium::sim::scenario::{demonstrations, shipped};
+use raftarium_sim::scenario::{demonstrations, shipped};
 
 use super::{CliError, Exit, did_you_mean};
 

@@ -10,7 +10,7 @@ const HEAD_BYTES: usize = 1 << 18;
 /// reports the error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileKind {
-    /// A file of the simulator: one JSON object, or one link. `raftarium::document` reads all its formats.
+    /// A file of the simulator: one JSON object, or one link. `raftarium_runs::document` reads all its formats.
     Document,
     /// A report of the judge or of an importer, as JSON or as HTML.
     Report,

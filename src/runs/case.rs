@@ -1,18 +1,12 @@
-//! The file format of a run: a recording, its end, and the failure found. A replay must reproduce the
-//! failure.
+//! The file format of the adversary's run: a recording, its end, and the failure found. `raftarium-adversary` makes and
+//! replays such cases, and the page opens their recordings.
 
+use std::collections::BTreeSet;
+
+use raftarium_raft::{NUMBER_MAX, ReplicaId};
+use raftarium_sim::scenario::{ScenarioError, from_json_of_size};
+use raftarium_sim::{CarriedOver, Moment, Recording, ReplayError};
 use serde::{Deserialize, Serialize};
-
-use super::broken::{Broken, Failure};
-use super::guarded;
-use super::liveness::LivenessCore;
-use super::monitor::Monitor;
-use super::run::{unchanged, violated};
-use crate::raft::{NUMBER_MAX, ReplicaId};
-use crate::sim::action::Action;
-use crate::sim::notice::Notice;
-use crate::sim::scenario::{ScenarioError, from_json_of_size};
-use crate::sim::{CarriedOver, Intervention, Moment, Recording, ReplayError, ReplayFault, World};
 
 /// A run that can be replayed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,17 +34,33 @@ pub struct End {
     pub rest: Option<LivenessCore>,
 }
 
-/// One event of a replay.
-#[derive(Debug)]
-pub struct ReplayedEvent<'a> {
-    /// The world after the event.
-    pub world: &'a World,
-    /// The action that the event performed.
-    pub action: &'a Action,
-    /// True if the event is an intervention from outside the simulation.
-    pub by_hand: bool,
-    /// The notices that the event produced.
-    pub notices: &'a [Notice],
+/// A property violation found in a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Failure {
+    /// The seed of the world and of its faults.
+    pub seed: u64,
+    /// The name of the violated property.
+    pub property: String,
+    /// The observation that shows the violation.
+    pub what: String,
+    /// The number of events that had occurred when the run failed.
+    pub event: u64,
+}
+
+/// The replicas that must converge in the liveness phase. `TigerBeetle` calls them the core.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LivenessCore {
+    /// The replicas that stay up and connected.
+    pub living: BTreeSet<ReplicaId>,
+    /// The center of the star, if the replicas form one: the only replica that reaches all others.
+    #[serde(default)]
+    pub center: Option<ReplicaId>,
+    /// The number of interventions in the fault phase, if known. Later interventions set up the liveness
+    /// phase.
+    #[serde(default, rename = "storm")]
+    pub faults: Option<usize>,
 }
 
 impl Case {
@@ -146,100 +156,4 @@ impl Case {
         };
         Ok(Some((case, carried)))
     }
-
-    /// Replays the case and checks it again, calling `watch` after each event. Returns the failure that the
-    /// replay finds, if any, and the final world. A case from another version is
-    /// [converted](Self::in_this_version) first.
-    ///
-    /// # Errors
-    /// Returns the first error in the recording.
-    pub fn replay(
-        &self,
-        mut watch: impl FnMut(&ReplayedEvent),
-    ) -> Result<(Option<Failure>, World), ReplayError> {
-        if let Some((case, _)) = self.in_this_version()? {
-            return case.replay(watch);
-        }
-        let mut world = self.recording.beginning()?;
-        let mut monitor = Monitor::new(world.scenario());
-        let mut impossible = None;
-        let checked = guarded(|| {
-            self.repeat(&mut world, &mut monitor, &mut watch)
-                .unwrap_or_else(|error| {
-                    impossible = Some(error);
-                    Ok(())
-                })
-        });
-        match impossible {
-            Some(error) => Err(error),
-            None => Ok((checked.err().map(|broken| broken.at(&world)), world)),
-        }
-    }
-
-    fn repeat(
-        &self,
-        world: &mut World,
-        monitor: &mut Monitor,
-        watch: &mut impl FnMut(&ReplayedEvent),
-    ) -> Result<Result<(), Broken>, ReplayError> {
-        let mut rest = (0..).zip(&self.recording.interventions).peekable();
-        loop {
-            let next = rest.next_if(|(_, next)| next.after_events <= world.events());
-            let due;
-            let (action, by_hand) = if let Some((number, intervention)) = next {
-                if let Err(broken) = intervene(world, intervention, number)? {
-                    return Ok(Err(broken));
-                }
-                (&intervention.action, true)
-            } else {
-                let next_us = world.next_due().map(|due| due.at_us);
-                let is_over = next_us.is_none_or(|at_us| at_us > self.end.at_us);
-                if is_over || world.events() >= self.end.events {
-                    break;
-                }
-                match world.step() {
-                    Ok(Some(happened)) => due = happened,
-                    _ => break,
-                }
-                (&due.action, false)
-            };
-            let notices = world.take_notices();
-            watch(&ReplayedEvent {
-                world,
-                action,
-                by_hand,
-                notices: &notices,
-            });
-            if let Some(violation) = world.violation() {
-                return Ok(Err(violated(violation)));
-            }
-            if let Err(broken) = monitor.hear(&notices, world.notices_missed()) {
-                return Ok(Err(broken));
-            }
-        }
-        world.advance(self.end.at_us);
-        let rest = self.end.rest.as_ref();
-        Ok(rest.map_or(Ok(()), |rest| rest.check(world, monitor)))
-    }
-}
-
-/// Applies a recorded intervention at its time. If the world refuses the action and yet changes, returns that
-/// as a violated property. Any other refusal means that the recording is invalid.
-fn intervene(
-    world: &mut World,
-    intervention: &Intervention,
-    number: usize,
-) -> Result<Result<(), Broken>, ReplayError> {
-    world.advance(intervention.at_us);
-    let (digest, view) = (world.digest(), world.view());
-    let Err(fault) = intervention.repeat(world) else {
-        return Ok(Ok(()));
-    };
-    if let ReplayFault::Refused(refused) = &fault {
-        let left = unchanged(world, digest, &view, &intervention.action, refused);
-        if left.is_err() {
-            return Ok(left);
-        }
-    }
-    Err(ReplayError::Intervention { number, fault })
 }

@@ -1,14 +1,14 @@
 //! Reads the simulator's files. Scenarios, recordings, runs of the adversary and test files of the course are
-//! all JSON objects, and a link is an address. [`Kind::of`] distinguishes these formats. The hidden module
-//! `entrance` also recognises stories, tables and everything else that Raftarium writes.
+//! all JSON objects, and a link is an address. [`Kind::of`] distinguishes these formats. The module
+//! [`entrance`](crate::entrance) also recognises everything else that Raftarium writes.
 //!
 //! ```
-//! use raftarium::document::Document;
+//! use raftarium_runs::document::Document;
 //!
 //! let document = Document::read(r#"{ "replicas": 3 }"#)?;
 //! assert!(matches!(document, Document::Scenario(_)));
 //! assert_eq!(document.into_recording()?.seed, 1);
-//! # Ok::<(), raftarium::sim::scenario::ScenarioError>(())
+//! # Ok::<(), raftarium_sim::scenario::ScenarioError>(())
 //! ```
 //!
 //! The kind of an object is determined from the names of its top-level fields, before any value is parsed. So
@@ -16,15 +16,14 @@
 
 use std::fmt;
 
-use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Scenario, ScenarioError, from_json_of_size};
+use serde::de::{Deserialize, DeserializeOwned, Deserializer, IgnoredAny, MapAccess, Visitor};
 
-use crate::adversary::Case;
-use crate::course::file::TestFile;
-use crate::course::settings::Settings;
+use crate::case::Case;
 use crate::lesson::{self, Lesson};
 use crate::link::{self, Shared};
-use crate::sim::Recording;
-use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size};
+use crate::test_file::{Settings, TestFile};
 
 /// A file of any kind that can become a world.
 #[derive(Clone, Debug)]
@@ -174,8 +173,16 @@ const SIGNS: [&str; 16] = [
     "tests",
 ];
 
+/// Parses a request that may hold a recording, such as a job for a worker, with the same parser as for files.
+///
+/// # Errors
+/// Returns the first error found, with its field.
+pub fn read_request<T: DeserializeOwned>(json: &str) -> Result<T, ScenarioError> {
+    from_json_of_size(json, Recording::JSON_BYTES_MAX)
+}
+
 /// Returns the names from [`SIGNS`] that a JSON object has as fields.
-pub(crate) fn signs(text: &str) -> Result<Vec<&'static str>, ScenarioError> {
+pub fn signs(text: &str) -> Result<Vec<&'static str>, ScenarioError> {
     from_json_of_size(text, Document::JSON_BYTES_MAX).map(|Signs(names)| names)
 }
 
@@ -221,16 +228,16 @@ impl<'de> Deserialize<'de> for Signs {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::scenario::shipped;
+
     use super::*;
-    use crate::course;
-    use crate::sim::scenario::shipped;
 
     #[test]
     fn the_kinds_are_distinguished() {
         for scenario in shipped() {
             assert_eq!(Kind::of(scenario.json()), Ok(Kind::Scenario));
         }
-        for (name, json) in course::shipped() {
+        for (name, json) in crate::test_file::shipped() {
             assert_eq!(Kind::of(json), Ok(Kind::TestFile), "{name}");
             assert_eq!(Kind::of(&format!("\u{feff}{json}")), Ok(Kind::TestFile));
         }

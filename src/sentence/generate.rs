@@ -87,6 +87,13 @@ pub fn package() -> PathBuf {
     PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo sets it"))
 }
 
+/// Returns the folder of `raftarium-text`, on which the package that is being built must depend. A relative path would
+/// not lead there from a published package.
+pub fn text_package() -> PathBuf {
+    let folder = env::var_os("DEP_RAFTARIUM_TEXT_FOLDER");
+    PathBuf::from(folder.expect("the package depends on raftarium-text"))
+}
+
 /// Returns the name of a file without its extension and the number that it is sorted by.
 fn name_of(path: &Path) -> &str {
     let stem = path.file_stem().and_then(|it| it.to_str()).expect("UTF-8");

@@ -1,13 +1,12 @@
 //! Describes the replicas' decisions and their reasons.
 
-use raftarium_sentence::{Text, sentence};
-
-use crate::flaw::Flaw;
-use crate::raft::{
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::{
     ChangeDecision, CommitDecision, CorrectDecision, Decision, ElectionDecision, KeepDecision,
     MatchDecision, NoLease, OlderTermDecision, QuorumDecision, ReadDecision, ReplicaId, Term,
     TransferDecision, VoteDecision, VotePurpose,
 };
+use raftarium_sentence::{Text, sentence};
 
 include!(concat!(env!("OUT_DIR"), "/decisions.rs"));
 

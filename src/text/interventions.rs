@@ -1,13 +1,13 @@
 //! Actions as commands in words, such as "crash R2".
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use raftarium_sentence::{Join, Text, ToText, sentence};
+use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::scenario::{Latency, LinkQuality, Protocol, ReadMode, ReplicationMode};
 
 use super::notices::{name as client_name, seconds};
 use super::requests::request;
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
-use crate::sim::action::{Action, Target, UnfinishedWrite};
-use crate::sim::scenario::{Latency, LinkQuality, Protocol, ReadMode, ReplicationMode};
 
 include!(concat!(env!("OUT_DIR"), "/interventions.rs"));
 
@@ -253,8 +253,9 @@ fn read_mode(mode: ReadMode) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::scenario::from_json;
+
     use super::*;
-    use crate::sim::scenario::from_json;
 
     #[test]
     fn an_action_is_printed_with_its_values() {

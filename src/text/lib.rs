@@ -4,19 +4,18 @@
 //! the golden scripts, exports and the page. Placeholders are named, as in `{candidate}`. A key that ends in
 //! `_in_full` or `_why` is the page's longer form, with the reason and its source. `build.rs` turns the
 //! sentences into literals, so a missing key or value is a compile error. The page fills in placeholders in
-//! `www/src/base/text/say.ts`. This module's public functions return English.
+//! `www/src/base/text/say.ts`. This crate's public functions return English.
+
+#![cfg(not(all(test, target_family = "wasm")))]
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
 mod decisions;
 mod interventions;
 mod notices;
-pub(crate) mod printable;
+pub mod printable;
 mod requests;
-#[cfg(feature = "adapters")]
-#[doc(hidden)]
-pub mod translation;
 
 pub use decisions::decision;
 pub use interventions::action;
-pub(crate) use notices::decimal_seconds;
-pub use notices::{event, seconds};
-pub(crate) use requests::{answered, request};
+pub use notices::{decimal_seconds, event, seconds};
+pub use requests::{answered, request};

@@ -1,15 +1,15 @@
 //! Describes the events of a world.
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{ReplicaId, TransferDecision};
 use raftarium_sentence::{Text, ToText, sentence};
+use raftarium_sim::lease::BrokenLease;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::view::MembershipView;
+use raftarium_sim::violation::Violation;
 
 use super::requests::{answered, request};
 use super::{decisions, interventions};
-use crate::kv::ClientId;
-use crate::raft::{ReplicaId, TransferDecision};
-use crate::sim::lease::BrokenLease;
-use crate::sim::notice::TraceEvent;
-use crate::sim::view::MembershipView;
-use crate::sim::violation::Violation;
 
 include!(concat!(env!("OUT_DIR"), "/notices.rs"));
 
@@ -186,7 +186,7 @@ pub fn seconds(us: u64) -> String {
 }
 
 /// Formats a time like [`seconds`], without the unit.
-pub(crate) fn decimal_seconds(us: u64) -> String {
+pub fn decimal_seconds(us: u64) -> String {
     format!("{}.{:06}", us / 1_000_000, us % 1_000_000)
 }
 

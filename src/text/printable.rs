@@ -4,14 +4,14 @@ use std::fmt::Write as _;
 
 /// True if the character is safe to print: it is no line break, no text direction mark and no terminal
 /// control character.
-pub(crate) fn is_printed(character: char) -> bool {
+pub fn is_printed(character: char) -> bool {
     let turns = matches!(character, '\u{200e}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     !character.is_control() && !turns
 }
 
 /// Replaces unprintable characters with spaces, and prefixes the text with an apostrophe if a spreadsheet
 /// would otherwise take it for a formula.
-pub(crate) fn no_formula(text: &str) -> String {
+pub fn no_formula(text: &str) -> String {
     let shown = printed(text);
     let begins = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     if text.starts_with(['\t', '\r', '\n']) || shown.trim_start().starts_with(begins) {
@@ -21,12 +21,12 @@ pub(crate) fn no_formula(text: &str) -> String {
 }
 
 /// Replaces unprintable characters with spaces, so that the text can't break its line or control a terminal.
-pub(crate) fn printed(text: &str) -> String {
+pub fn printed(text: &str) -> String {
     text.replace(|character| !is_printed(character), " ")
 }
 
 /// Replaces the characters that would break the line or change the text direction.
-pub(crate) fn one_line(text: &str) -> String {
+pub fn one_line(text: &str) -> String {
     let mut line = String::with_capacity(text.len());
     for it in text.chars() {
         match it {
@@ -46,7 +46,7 @@ pub(crate) fn one_line(text: &str) -> String {
 }
 
 /// Appends the values to `text` as one line of CSV.
-pub(crate) fn record(values: &[String], text: &mut String) {
+pub fn record(values: &[String], text: &mut String) {
     let quoted = values.iter().map(|value| {
         let value = printed(value);
         // In locales with a decimal comma, a spreadsheet may split values at semicolons.

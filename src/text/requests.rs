@@ -1,14 +1,13 @@
 //! Describes the clients' requests and answers.
 
+use raftarium_raft::kv::{Answer, Operation};
 use raftarium_sentence::{Text, ToText, sentence};
-
-use crate::kv::{Answer, Operation};
-use crate::sim::view::datum::with_visible_ends;
+use raftarium_sim::view::datum::with_visible_ends;
 
 include!(concat!(env!("OUT_DIR"), "/requests.rs"));
 
 /// Describes a client's operation.
-pub(crate) fn request(operation: &Operation) -> Text {
+pub fn request(operation: &Operation) -> Text {
     let key = with_visible_ends(operation.key());
     match operation {
         Operation::Put { value, .. } => sentence!(put, key, value = with_visible_ends(value)),
@@ -25,7 +24,7 @@ pub(crate) fn request(operation: &Operation) -> Text {
 }
 
 /// Describes the answer that a client received.
-pub(crate) fn answered(answer: &Answer) -> Text {
+pub fn answered(answer: &Answer) -> Text {
     match answer {
         Answer::Written => sentence!(written),
         Answer::Value { value } => held(value.as_deref()).to_text(),

@@ -1,6 +1,6 @@
 //! Two branches side by side.
 
-use raftarium::sim::{CompareProgress, Comparison};
+use raftarium_sim::{CompareProgress, Comparison};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -46,7 +46,7 @@ impl Simulation {
     /// Returns the result of the comparison, or `undefined` before it is done.
     pub fn comparison(&self) -> Result<Option<Ts<Comparison>>, JsValue> {
         let compare = self.comparing.as_ref();
-        let comparison = compare.and_then(raftarium::sim::Compare::comparison);
+        let comparison = compare.and_then(raftarium_sim::Compare::comparison);
         comparison.as_ref().map(give).transpose()
     }
 }

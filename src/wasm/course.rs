@@ -1,7 +1,7 @@
 //! Lists and recognises the course's test files.
 
-use raftarium::course::{Choice, shipped};
-use raftarium::document::{Document, Kind};
+use raftarium_runs::document::{Document, Kind};
+use raftarium_runs::test_file::{Choice, shipped};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

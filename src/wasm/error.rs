@@ -2,9 +2,9 @@
 //! module.
 
 use js_sys::{Error, Object, Reflect};
-use raftarium::sim::scenario::ScenarioError;
-use raftarium::sim::{Refused, ReplayError, TimelineError};
 use raftarium_sentence::Text;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::{Refused, ReplayError, TimelineError};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

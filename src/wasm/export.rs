@@ -1,11 +1,11 @@
 //! Exports a stretch of a run as text for other tools.
 
 use js_sys::JSON;
-use raftarium::export::{ExportFormat, Stretch};
-use raftarium::sim::TraceProgress;
-use raftarium::sim::causality::{Happening, What};
-use raftarium::sim::notice::TraceEvent;
+use raftarium_runs::export::{ExportFormat, Stretch};
 use raftarium_sentence::Text;
+use raftarium_sim::TraceProgress;
+use raftarium_sim::causality::{Happening, What};
+use raftarium_sim::notice::TraceEvent;
 use serde::Serialize;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

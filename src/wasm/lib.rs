@@ -1,4 +1,4 @@
-//! The boundary to JavaScript: exposes a [`Timeline`](raftarium::sim::Timeline). Results are plain data,
+//! The boundary to JavaScript: exposes a [`Timeline`](raftarium_sim::Timeline). Results are plain data,
 //! arguments are validated, and one module converts all errors. A wasm module that links this crate
 //! gets all its exports.
 //!
@@ -43,6 +43,7 @@ pub mod values;
 mod why;
 
 pub use course::{CourseFile, course_files, default_choice, is_test_file};
+use error::throw;
 pub use error::{SimulationError, SimulationErrorCode};
 pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
@@ -56,8 +57,6 @@ pub use simulation::{Due, MessageField, Simulation};
 #[doc(hidden)]
 pub use texts::{RuleTexts, harm_of, rule_texts};
 pub use trace::{CutsSince, HappeningField, HappeningKind, TraceBeginning};
-
-use error::throw;
 use wasm_bindgen::prelude::*;
 
 /// Panics become readable messages on the console.

@@ -1,9 +1,9 @@
 //! The scenarios and flaws that ship.
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::variant::Variant;
-use raftarium::sim::scenario::{self, Rule, RuleName, Scenario, Shipped};
-use raftarium::sim::view::{MessageKind, RuleView};
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::variant::Variant;
+use raftarium_sim::scenario::{self, Rule, RuleName, Scenario, Shipped};
+use raftarium_sim::view::{MessageKind, RuleView};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -1,8 +1,8 @@
 //! The logs side by side, and the progress of the narration.
 
 use js_sys::Float64Array;
-use raftarium::raft::LogIndex;
-use raftarium::sim::view::{EntryView, LogsView, StoryMessage, StoryMoment};
+use raftarium_raft::LogIndex;
+use raftarium_sim::view::{EntryView, LogsView, StoryMessage, StoryMoment};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 

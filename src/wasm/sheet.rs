@@ -1,7 +1,7 @@
 //! The student's side of an exercise: deriving the seed from the student number, joining the solutions into
 //! one hand-in code, and checking that code.
 
-use raftarium::lesson::{self, Replayer};
+use raftarium_runs::lesson::{self, Replayer};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -1,13 +1,13 @@
 //! Gives the page the core's sentences, as keys and arguments that it can translate.
 
-use raftarium::flaw::Flaw;
-use raftarium::sim::action::Action;
-use raftarium::sim::property::harm::{HarmReport, Party};
-use raftarium::sim::scenario::{RuleName, ScenarioError};
-use raftarium::sim::violation::Violation;
-use raftarium::sim::why::Explanation;
-use raftarium::sim::{Refused, Tracing};
+use raftarium_raft::flaw::Flaw;
 use raftarium_sentence::Text;
+use raftarium_sim::action::Action;
+use raftarium_sim::property::harm::{HarmReport, Party};
+use raftarium_sim::scenario::{RuleName, ScenarioError};
+use raftarium_sim::violation::Violation;
+use raftarium_sim::why::Explanation;
+use raftarium_sim::{Refused, Tracing};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -2,12 +2,12 @@
 //! details of a single happening.
 
 use js_sys::{Float64Array, Uint8Array, Uint32Array};
-use raftarium::raft::Decision;
-use raftarium::sim::causality::{
+use raftarium_raft::Decision;
+use raftarium_sim::causality::{
     Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
 };
-use raftarium::sim::view::LinkView;
-use raftarium::sim::{TraceProgress, Tracing};
+use raftarium_sim::view::LinkView;
+use raftarium_sim::{TraceProgress, Tracing};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

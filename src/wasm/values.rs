@@ -1,14 +1,15 @@
 //! Converts values to and from JavaScript, and validates them.
 
 use js_sys::{JSON, JsString, Number, Object};
-use raftarium::raft::{NUMBER_MAX, ReplicaId};
-use raftarium::sim::BranchId;
-use raftarium::sim::action::Action;
-use raftarium::sim::causality::Place;
-use raftarium::sim::scenario::from_json;
-use raftarium::sim::view::Endpoint;
+use raftarium_raft::{NUMBER_MAX, ReplicaId};
 use raftarium_sentence::Text;
-use serde::{Serialize, de::DeserializeOwned};
+use raftarium_sim::BranchId;
+use raftarium_sim::action::Action;
+use raftarium_sim::causality::Place;
+use raftarium_sim::scenario::from_json;
+use raftarium_sim::view::Endpoint;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Gives the facts that explanations of the shown world refer to.
 
-use raftarium::raft::LogIndex;
-use raftarium::sim::causality::Trail;
-use raftarium::sim::scenario::action::Action;
-use raftarium::sim::{CandidateFetch, StrandedFollower, Tracing};
+use raftarium_raft::LogIndex;
+use raftarium_sim::causality::Trail;
+use raftarium_sim::scenario::action::Action;
+use raftarium_sim::{CandidateFetch, StrandedFollower, Tracing};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 

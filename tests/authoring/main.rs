@@ -7,8 +7,8 @@ mod seeds;
 mod stories;
 mod tables;
 
-use raftarium::raft::LogIndex;
-use raftarium::sim::World;
+use raftarium_raft::LogIndex;
+use raftarium_sim::World;
 
 /// Returns the terms of the entries on each disk.
 fn logs_of(world: &World) -> Vec<tables::model::Log> {

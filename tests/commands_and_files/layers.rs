@@ -4,17 +4,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 #[test]
-fn the_folders_of_the_root_crate_import_downwards() {
-    let order = "text svg link adversary course export figure story notes lab lesson grading document adapters entrance";
-    assert_eq!(faults_in("src", "crate::", order), [""; 0]);
-}
-
-#[test]
 fn the_modules_of_go_test_import_downwards() {
     let order = "paths contents selection settings excerpt races daemons package runner summary \
                  recording text explanation campaign";
     for prefix in ["super::", "go_test::"] {
-        assert_eq!(faults_in("src/cli/go_test", prefix, order), [""; 0]);
+        assert_eq!(
+            faults_in("src/cli/programs/go_test", prefix, order),
+            [""; 0]
+        );
     }
 }
 
@@ -23,14 +20,14 @@ fn the_modules_of_the_grader_import_downwards() {
     let order = "options codes lines names number points files table moodle entry list columns \
                  matching folders class student copies marker questions earlier marks gradebook \
                  sheet watch replacing";
-    for prefix in ["super::", "grading::"] {
-        assert_eq!(faults_in("src/grading", prefix, order), [""; 0]);
+    for prefix in ["super::", "crate::"] {
+        assert_eq!(faults_in("src/extras/grading", prefix, order), [""; 0]);
     }
 }
 
 #[test]
 fn a_module_that_is_missing_from_the_order_is_a_fault() {
-    let faults = faults_in("src/cli/go", "super::", "tokens code");
+    let faults = faults_in("src/cli/programs/go", "super::", "tokens code");
     assert_eq!(faults, ["packages has no place in the order"]);
 }
 

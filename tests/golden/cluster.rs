@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::fmt::Write as _;
 
-use raftarium::raft::{
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{
     Config, Durable, Effects, Entry, Input, LogIndex, Membership, Message, NUMBER_MAX, Replica,
     ReplicaId, Settings,
 };
-use raftarium::rng::Pcg32;
 
 use crate::render;
 use crate::server::Server;

@@ -1,6 +1,6 @@
 //! Forges messages that no correct replica would send.
 
-use raftarium::raft::{Body, LogIndex, Message, ReplicaId, Term, VotePurpose};
+use raftarium_raft::{Body, LogIndex, Message, ReplicaId, Term, VotePurpose};
 
 use crate::commands::Command;
 use crate::notation::Link;

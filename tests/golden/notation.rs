@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::error::Error;
 use std::str::FromStr;
 
-use raftarium::raft::{
+use raftarium_raft::{
     Entry, LogIndex, Membership, Payload, Position, ReplicaId, Term, VotePurpose,
 };
 

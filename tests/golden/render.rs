@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 use std::fmt::{self, Write as _};
 
-use raftarium::raft::{
+use raftarium_raft::{
     Body, CompactDecision, Durable, Effects, Entry, LogIndex, Membership, Message, Payload,
     Progress, ProgressState, ProposalDecision, Replica, ReplicaId, Role, Snapshot, VotePurpose,
     Write,
 };
-use raftarium::text;
 
 /// Prints a line for each change that a step made to a replica, except for sent messages.
 pub(crate) fn changes(
@@ -21,7 +20,11 @@ pub(crate) fn changes(
         writeln!(out, "  refuse   {refusal}")?;
     }
     for decision in &effects.decisions {
-        writeln!(out, "  decide   {}", text::decision(after.id(), decision))?;
+        writeln!(
+            out,
+            "  decide   {}",
+            raftarium_text::decision(after.id(), decision)
+        )?;
     }
     match effects.compact {
         Some(CompactDecision::NotCommitted { commit_index }) => {

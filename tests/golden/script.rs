@@ -3,15 +3,14 @@
 use std::fmt::Write as _;
 
 use goldenscript::{Context, Runner};
-use raftarium::raft::{
+use raftarium_raft::{
     Compact, Durable, Input, Lease, LogIndex, Replica, ReplicaId, Replication, Settings, Term,
 };
 
 use crate::cluster::{Cluster, Printed};
 use crate::commands::Command;
-use crate::forged;
 use crate::notation::{AnEntry, Id, Link, Which};
-use crate::render;
+use crate::{forged, render};
 
 /// The script that is being run.
 #[derive(Default)]

@@ -4,12 +4,12 @@ use std::error::Error;
 use std::fmt::Write as _;
 
 use goldenscript::{Context, Runner};
-use raftarium::kv::ClientId;
-use raftarium::raft::ReplicaId;
-use raftarium::sim::World;
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::Scenario;
-use raftarium::sim::view::{Endpoint, EntryView, View};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+use raftarium_sim::World;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::view::{Endpoint, EntryView, View};
 use serde_json::{Map, Value};
 
 use crate::cluster::Printed;

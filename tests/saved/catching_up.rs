@@ -1,11 +1,11 @@
 //! Links and codes that commit a2521d80 wrote into `files/catching-up`, when candidates caught up in the built-in
 //! scenarios and the ready exercises.
 
-use raftarium::document::Document;
-use raftarium::lesson::{Lesson, Replayer, grade, hand_in};
-use raftarium::link;
-use raftarium::sim::action::Action;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline};
+use raftarium_runs::document::Document;
+use raftarium_runs::lesson::{Lesson, Replayer, grade, hand_in};
+use raftarium_runs::link;
+use raftarium_sim::action::Action;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline};
 
 /// Each line has a scenario's name, a link to a run of it, and the digest at the moment that the link shows.
 const LINKS: &str = include_str!("files/catching-up/links.txt");

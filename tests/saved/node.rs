@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use raftarium::kv::node::{NodeConfig, Outcome, Reply, describe};
-use raftarium::kv::{Answer, ClientId, Command, Logged, Node, Operation, Store};
-use raftarium::raft::{Membership, Message, Payload, ReplicaId};
+use raftarium_raft::kv::node::{NodeConfig, Outcome, Reply, describe};
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Node, Operation, Store};
+use raftarium_raft::{Membership, Message, Payload, ReplicaId};
 use serde_json::json;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files/node");

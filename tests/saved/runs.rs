@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use raftarium::adversary::Case;
-use raftarium::document::Document;
-use raftarium::sim::Timeline;
+use raftarium_runs::case::Case;
+use raftarium_runs::document::Document;
+use raftarium_sim::Timeline;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files");
 /// As on the command line, for what does not say where it ends.
@@ -26,8 +26,7 @@ fn runs_go_as_they_went() {
             panic!("this is not a line: {line}");
         };
         let case = case(file);
-        let (failure, world) = case
-            .replay(|_| ())
+        let (failure, world) = raftarium_adversary::replay(&case, |_| ())
             .unwrap_or_else(|error| panic!("{file}: {error}"));
         assert_eq!(format!("{:016x}", world.digest()), digest, "{file}");
         assert_eq!(
@@ -62,7 +61,8 @@ fn older_runs_go_on_to_their_end() {
             let same = rest.any(|was| (was.at_us, &was.action) == (it.at_us, &it.action));
             assert!(same, "{file}: {it:?}");
         }
-        let (failure, world) = case.replay(|_| ()).expect("it can be followed");
+        let (failure, world) =
+            raftarium_adversary::replay(&case, |_| ()).expect("it can be followed");
         let ends = failure.is_some() || world.now_us() == case.end.at_us;
         assert!(ends, "{file}");
         // A timeline, as the page has it, says from when on it differs.
@@ -80,7 +80,7 @@ fn older_runs_go_on_to_their_end() {
 
 #[test]
 fn a_link_keeps_its_further_rules() {
-    let opened = raftarium::link::open(include_str!("files/rules.link")).unwrap();
+    let opened = raftarium_runs::link::open(include_str!("files/rules.link")).unwrap();
     let rules = opened
         .recording
         .scenario
@@ -95,7 +95,7 @@ fn a_link_keeps_its_further_rules() {
 
 #[test]
 fn linked_stories_end_with_the_same_logs() {
-    use raftarium::story::{Bugs, open, perform};
+    use raftarium_figures::story::{Bugs, open, perform};
     for (name, logs) in [
         ("figure-8", "[[1, 3], [1, 3], [1, 3], [1, 3], [1, 3]]"),
         ("repair", "[[3, 3, 5, 6], [3, 3, 5, 6], [3, 3, 5, 6]]"),

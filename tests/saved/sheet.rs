@@ -1,6 +1,6 @@
 //! A sheet, the link to it and students' codes, which commit 210a56fe wrote into `files/sheet`.
 
-use raftarium::lesson::{Lesson, Replayed, Replayer};
+use raftarium_runs::lesson::{Lesson, Replayed, Replayer};
 
 const FILE: &str = include_str!("files/sheet/sheet.json");
 const LINK: &str = include_str!("files/sheet/sheet.link");

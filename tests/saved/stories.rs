@@ -4,8 +4,8 @@
 
 use std::fs::read_to_string;
 
-use raftarium::document::Document;
-use raftarium::story;
+use raftarium_figures::story;
+use raftarium_runs::document::Document;
 use serde_json::Value;
 
 use crate::program::{raftarium, raftarium_in, stderr};

@@ -2,7 +2,7 @@
 //! might. No call may trap. A refused call throws an `Error` with a message, and changes nothing.
 
 use js_sys::{Array, Error, Function, Object, Promise, Reflect, TypeError, WebAssembly};
-use raftarium::sim::Recording;
+use raftarium_sim::Recording;
 use raftarium_wasm_bindings::Simulation;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

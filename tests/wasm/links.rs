@@ -1,7 +1,7 @@
 //! Tests links through the JavaScript bindings.
 
 use js_sys::{JSON, Reflect};
-use raftarium::link;
+use raftarium_runs::link;
 use raftarium_wasm_bindings::{Simulation, is_link, link_of, open_link};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -21,7 +21,7 @@ mod why;
 
 use std::sync::OnceLock;
 
-use raftarium::adversary::{Changes, RunResult, simulate};
+use raftarium_adversary::{Changes, RunResult, simulate};
 
 /// The cached results of the first seeds, which several suites use.
 static FIRST: [OnceLock<RunResult>; 100] = [const { OnceLock::new() }; 100];

@@ -1,16 +1,16 @@
 //! Tests Figure 2's Raft, whose leaders append no no-op: it is correct, and refuses the features that need one.
 
-use raftarium::adversary::{Changes, simulate};
-use raftarium::lab::compare::Experiment;
-use raftarium::lab::read;
-use raftarium::lab::search::search;
-use raftarium::raft::ReplicaId;
-use raftarium::raft::variant::Variant;
-use raftarium::sim::action::Action;
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::scenario::{NeedsNoOp, RuleName, Rules, Scenario};
-use raftarium::sim::{Refused, World};
-use raftarium::story::{Bugs, perform};
+use raftarium_adversary::{Changes, simulate};
+use raftarium_figures::story::{Bugs, perform};
+use raftarium_instruments::compare::Experiment;
+use raftarium_instruments::search::search;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::variant::Variant;
+use raftarium_runs::document::read_request;
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{NeedsNoOp, RuleName, Rules, Scenario};
+use raftarium_sim::{Refused, World};
 use serde_json::{Value, json};
 
 use crate::seeds::seeds;
@@ -95,7 +95,7 @@ fn a_feature_that_needs_the_no_op_is_refused_with_the_reason() {
         let recording = json!({ "scenario": scenario(json!({})), "seed": 1 });
         let situation = json!({ "recorded": { "recording": recording, "for_us": 100_000 } });
         let order = json!({ "situation": situation, "sides": [{}, settings] });
-        let error = Experiment::new(read(&order.to_string()).unwrap()).unwrap_err();
+        let error = Experiment::new(read_request(&order.to_string()).unwrap()).unwrap_err();
         assert_eq!(error.path, "sides[1].protocol.reads");
     }
 }
@@ -121,7 +121,10 @@ fn the_adversary_finds_no_failure() {
         );
         assert_eq!(run.failure, None);
         if replica.is_some() {
-            assert_eq!(run.case.replay(|_| ()).unwrap().0, None);
+            assert_eq!(
+                raftarium_adversary::replay(&run.case, |_| ()).unwrap().0,
+                None
+            );
         }
     }
 }
@@ -141,6 +144,8 @@ fn the_search_finds_no_failure() {
         "from": { "events": 0, "at_us": 0 },
         "faults": faults, "faults_max": 12, "for_us": 10_000_000, "seed": 1,
     });
-    let report = search(&read(&order.to_string()).unwrap(), |it| it.worlds < 1_000);
+    let report = search(&read_request(&order.to_string()).unwrap(), |it| {
+        it.worlds < 1_000
+    });
     assert_eq!(report.unwrap().find, None);
 }

@@ -1,17 +1,17 @@
 //! A run's further rules: they reach the right replicas, and travel in files and links.
 
-use raftarium::adversary::{Case, Changes, Effort, shrink, simulate};
-use raftarium::document::Document;
-use raftarium::lab::compare::Experiment;
-use raftarium::lab::read;
-use raftarium::lab::search::search;
-use raftarium::link::{Shared, SharedView};
-use raftarium::raft::variant::Variant;
-use raftarium::sim::action::Action;
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{RuleName, Rules, Scenario};
-use raftarium::sim::{Recorder, Recording, Timeline, World};
+use raftarium_adversary::{Changes, Effort, shrink, simulate};
+use raftarium_instruments::compare::Experiment;
+use raftarium_instruments::search::search;
+use raftarium_raft::variant::Variant;
+use raftarium_runs::case::Case;
+use raftarium_runs::document::{Document, read_request};
+use raftarium_runs::link::{Shared, SharedView};
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::property::WATCHED;
+use raftarium_sim::scenario::{RuleName, Rules, Scenario};
+use raftarium_sim::{Recorder, Recording, Timeline, World};
 use serde_json::{Value, json};
 
 /// R1 and R3 start elections at once, and only R2 hears both.
@@ -118,12 +118,12 @@ fn the_instruments_run_with_the_rules() {
         "recording": recording, "from": { "events": 0, "at_us": 0 },
         "faults": [], "faults_max": 0, "for_us": 100_000, "seed": 1,
     });
-    let report = search(&read(&order.to_string()).unwrap(), |_| false).unwrap();
+    let report = search(&read_request(&order.to_string()).unwrap(), |_| false).unwrap();
     assert_eq!(report.find.unwrap().property, Some("election-safety"));
 
     let situation = json!({ "recorded": { "recording": recording, "for_us": 100_000 } });
     let order = json!({ "situation": situation, "sides": [{}, {}] });
-    let experiment = Experiment::new(read(&order.to_string()).unwrap()).unwrap();
+    let experiment = Experiment::new(read_request(&order.to_string()).unwrap()).unwrap();
     let [run, _] = experiment.recordings(1);
     let replayed = run.replay(run.end.unwrap().events);
     assert!(replayed.unwrap().violation().is_some());
@@ -133,7 +133,10 @@ fn the_instruments_run_with_the_rules() {
 fn a_second_vote_is_named_and_its_run_can_be_shrunk() {
     let run = Recorder::new(world(&double_voter(2))).recording();
     let case = Case::of_recording(run, 100_000);
-    let failure = case.replay(|_| ()).unwrap().0.unwrap();
+    let failure = raftarium_adversary::replay(&case, |_| ())
+        .unwrap()
+        .0
+        .unwrap();
     assert_eq!(failure.property, "write-before-send");
     let votes = "R2 voted twice in term 1, for R1 and then for R3";
     assert!(failure.what.starts_with(votes), "{}", failure.what);
@@ -143,7 +146,7 @@ fn a_second_vote_is_named_and_its_run_can_be_shrunk() {
         seeds: 1,
     };
     let shrunk = shrink(&case, effort, |_, _| ()).unwrap();
-    let (again, _) = shrunk.case.replay(|_| ()).unwrap();
+    let (again, _) = raftarium_adversary::replay(&shrunk.case, |_| ()).unwrap();
     assert_eq!(again.unwrap().property, failure.property);
 }
 
@@ -154,7 +157,7 @@ fn no_variant_panics_and_a_correct_one_is_safe() {
         .map(RuleName::Variant)
     {
         for seed in 1..=6 {
-            let replica = (seed > 4).then_some(raftarium::raft::ReplicaId(1));
+            let replica = (seed > 4).then_some(raftarium_raft::ReplicaId(1));
             let rules = Rules::fixes().with(name, replica);
             let changes = Changes {
                 rules: rules.clone(),

@@ -94,7 +94,7 @@ function pictureMarkup() {
     title,
     order: [number],
     parts,
-  } = read("src/lesson/course/01.json");
+  } = read("src/runs/lesson/chapters/01.json");
   /** @type {{ do: { request?: { operation: { put: { key: string, value: string } } } } }[]} */
   const actions = parts[number - 1].recording.scenario.actions;
   const put = actions.map((action) => action.do.request?.operation.put).find(Boolean);

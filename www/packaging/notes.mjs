@@ -14,8 +14,8 @@ export async function notesAssets() {
     minify: true,
   });
   return {
-    "src/adapters/figure.css": oneLine(code.toString()),
-    "src/adapters/stepper.js": oneLine(await bundle("script.ts", "iife")),
+    "src/extras/figures/adapters/figure.css": oneLine(code.toString()),
+    "src/extras/figures/adapters/stepper.js": oneLine(await bundle("script.ts", "iife")),
   };
 }
 

@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { exerciseLink, type Lesson, lessonWithSeed } from "../pkg/raftarium.js";
-import { Progress } from "../src/features/guide/course/progress.js";
+import { Progress } from "../src/features/guide/chapters/progress.js";
 import { keptCodes } from "../src/features/guide/exercise/kept.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { call, expect, test, view } from "./cluster.js";

@@ -31,7 +31,7 @@ const ELSEWHERE = [
   "examples/maelstrom_node.rs",
   "examples/replica.mjs",
   "examples/replica.py",
-  "src/judge/tests/runs/stages/replica",
+  "src/extras/judge/tests/runs/stages/replica",
   "tests/bugs/src/node",
   "tests/commands_and_files/course_processes/flawed.py",
   "tests/commands_and_files/grading/ready.rs",

@@ -49,7 +49,7 @@ async function builtNotes(/** @type {string} */ shipped) {
   const rules = { fence: (/** @type {unknown[]} */ ..._) => "" };
   plugin.default({ renderer: { rules } }, { script: "raftarium.mjs" });
   const figure8 = readFileSync(
-    new URL("../../src/story/examples/figure-8.txt", import.meta.url),
+    new URL("../../src/extras/figures/story/examples/figure-8.txt", import.meta.url),
     "utf8",
   );
   const tokens = [

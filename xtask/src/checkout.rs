@@ -33,12 +33,10 @@ pub(crate) fn claim(target: &Path, checkout: &Path) -> Outcome {
     reason = "a file has a real time, not a world's"
 )]
 fn mark_as_changed(checkout: &Path) -> Outcome {
-    let mut files = vec![checkout.join("build.rs")];
-    files.extend(
-        SOURCES
-            .iter()
-            .flat_map(|it| files_below(&checkout.join(it))),
-    );
+    let mut files: Vec<_> = SOURCES
+        .iter()
+        .flat_map(|it| files_below(&checkout.join(it)))
+        .collect();
     files.retain(|file| file.extension().is_some_and(|it| it == "rs"));
     let now = std::time::SystemTime::now();
     files.iter().try_for_each(|path| {
@@ -61,7 +59,7 @@ mod tests {
     fn only_a_target_folder_of_another_checkout_is_compiled_again() {
         let copy = env::temp_dir().join(format!("raftarium-claimed-{}", process::id()));
         fs::create_dir_all(copy.join("tests")).unwrap();
-        let files = ["build.rs", "tests/golden.rs", "tests/script.txt"].map(|it| copy.join(it));
+        let files = ["tests/golden.rs", "tests/script.txt"].map(|it| copy.join(it));
         let changed_by_claim = |checkout: &Path| {
             for file in &files {
                 let file = File::create(file).unwrap();
@@ -71,10 +69,10 @@ mod tests {
             let files = files.each_ref();
             files.map(|file| file.metadata().unwrap().modified().unwrap() != UNIX_EPOCH)
         };
-        assert_eq!(changed_by_claim(&copy), [false; 3]);
+        assert_eq!(changed_by_claim(&copy), [false; 2]);
         fs::write(copy.join("checkout.txt"), "original").unwrap();
-        assert_eq!(changed_by_claim(&copy), [true, true, false]);
-        assert_eq!(changed_by_claim(&copy), [false; 3]);
+        assert_eq!(changed_by_claim(&copy), [true, false]);
+        assert_eq!(changed_by_claim(&copy), [false; 2]);
         fs::remove_dir_all(&copy).unwrap();
     }
 

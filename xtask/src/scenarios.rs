@@ -5,7 +5,10 @@ use std::fs;
 use crate::process::{Failure, Outcome, cargo, root, run};
 
 /// The files that have lines for each scenario.
-const PINS: [&str; 2] = ["src/link/digests.txt", "tests/worlds/digests/table.txt"];
+const PINS: [&str; 2] = [
+    "src/runs/link/digests.txt",
+    "tests/worlds/digests/table.txt",
+];
 
 /// The filters for the tests that concern a new scenario. They write no other pins.
 const TESTS: [&str; 5] = [

@@ -59,7 +59,7 @@ mod tests {
 
     #[test]
     fn each_command_is_in_exactly_one_group() {
-        let mut program = crate::cli::help::command();
+        let mut program = crate::help::command();
         program.build();
         let mut commands: Vec<&str> = program.get_subcommands().map(Command::get_name).collect();
         let mut grouped: Vec<&str> = GROUPS

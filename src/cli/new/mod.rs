@@ -6,11 +6,11 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use raftarium::judge::stages::Stage;
+use raftarium_judge::stages::Stage;
 
-use super::judge::quoted;
 use super::output::{Force, Output};
 use super::{CliError, Exit, files};
+use crate::programs::judge::quoted;
 
 #[derive(Args)]
 pub(super) struct Options {

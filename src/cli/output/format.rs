@@ -1,9 +1,10 @@
 //! Recognises the files that an option writes, in this version or an earlier one. Only the contents count, because
 //! users' own files have the same extensions.
 
-use raftarium::entrance::InputKind;
-use raftarium::export::ExportFormat;
+use raftarium_figures::entrance::kind_of;
 use raftarium_input::decode_lossy;
+use raftarium_runs::entrance::InputKind;
+use raftarium_runs::export::ExportFormat;
 use serde_json::Value;
 use xxhash_rust::xxh64::xxh64;
 
@@ -16,7 +17,7 @@ const CHECKSUM_LABEL: &str = " (shrunk, checksum ";
 
 /// The kind of file that a command writes.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::cli) enum Format {
+pub(crate) enum Format {
     Svg,
     Report,
     /// A scenario, or the short recording that `shrink` writes if no scenario can express a failure.
@@ -30,7 +31,7 @@ pub(in crate::cli) enum Format {
 
 impl Format {
     /// Checks that an output of this format may replace a file, and otherwise returns the reason.
-    pub(in crate::cli) fn may_replace(self, old: &Existing) -> Result<(), Refusal> {
+    pub(crate) fn may_replace(self, old: &Existing) -> Result<(), Refusal> {
         let is_ours = self.describes(&old.bytes);
         let is_saved_again = self == Self::Case && is_ours;
         if old.is_input() && !is_saved_again {
@@ -53,7 +54,7 @@ impl Format {
     }
 
     /// True if a file with these bytes has this format.
-    pub(in crate::cli) fn describes(self, bytes: &[u8]) -> bool {
+    pub(crate) fn describes(self, bytes: &[u8]) -> bool {
         let text = decode_lossy(bytes);
         let json = || text.parse::<Value>().unwrap_or_default();
         match self {
@@ -62,7 +63,7 @@ impl Format {
             Self::Scenario => has_its_checksum(&json()),
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
-            Self::Export(ExportFormat::Jsonl) => InputKind::of(&text) == Some(InputKind::Trace),
+            Self::Export(ExportFormat::Jsonl) => kind_of(&text) == Some(InputKind::Trace),
             // Nothing distinguishes the other formats from a user's own diagram, trace or history.
             Self::Export(_) => false,
         }
@@ -91,7 +92,7 @@ impl Format {
 
 /// Ends the story of a result of `shrink` with a checksum. People write and edit files of the same format, and a
 /// scenario has no field for anything but the run and its texts.
-pub(in crate::cli) fn with_checksum(mut json: Value) -> Value {
+pub(crate) fn with_checksum(mut json: Value) -> Value {
     let checksum = xxh64(json.to_string().as_bytes(), 0) >> u32::BITS;
     if let Some(story) = story_in(&mut json) {
         *story = format!("{story}{CHECKSUM_LABEL}{checksum:08x})");

@@ -43,7 +43,7 @@ pub(super) fn try_out(file: &Path) -> io::Result<()> {
 }
 
 /// Replaces the file or the symbolic link at `target`. Without `permissions`, an existing file keeps its own.
-pub(in crate::cli) fn write(
+pub(crate) fn write(
     target: &Path,
     contents: &mut (impl Read + Seek),
     permissions: Option<Permissions>,

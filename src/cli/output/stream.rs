@@ -9,7 +9,7 @@ use same_file::Handle;
 use super::replace::links;
 
 /// True for `-`, which as an output means the standard output.
-pub(in crate::cli) fn is_dash(file: &Path) -> bool {
+pub(crate) fn is_dash(file: &Path) -> bool {
     file.as_os_str() == "-"
 }
 

@@ -7,10 +7,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Command, FromArgMatches, ValueEnum};
 
-use crate::cli::judge::{self, report};
-use crate::cli::judge::{interval_seconds, quoted};
-use crate::cli::output::Force;
-use crate::cli::{CliError, Exit, number_in};
+use crate::output::Force;
+use crate::programs::judge::{self, interval_seconds, quoted, report};
+use crate::{CliError, Exit, number_in};
 
 const CLIENTS_MAX: usize = 64;
 /// The mean pause of a client, as a fraction of `--think`. Pauses are uniform between 5% and 100% of
@@ -20,7 +19,7 @@ const MEAN_REST: f64 = 0.525;
 /// Maelstrom's options, with its defaults.
 #[derive(Args)]
 #[command(args_override_self = true)]
-pub(super) struct Options {
+pub(crate) struct Options {
     /// The workload. Only lin-kv is judged.
     #[arg(short, long, value_name = "NAME", default_value = "lin-kv", value_parser = only_lin_kv)]
     workload: String,
@@ -98,7 +97,7 @@ enum Nemesis {
     Kill,
 }
 
-pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+pub(crate) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let Translation { arguments, remarks } = options.translate();
     // The verdict must not depend on an open standard error.
     let _ = writeln!(

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::slice;
 
-use raftarium::story::{
+use raftarium_figures::story::{
     Layout, Painter, Slide, SlideArea, SlidePaging, StoryPerformance, StoryView,
 };
 use raftarium_sentence::Text;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use raftarium::story::{self, StoryPerformance};
+use raftarium_figures::story::{self, StoryPerformance};
 use serde_json::{Value, json};
 
 /// Returns the result for `--json`.

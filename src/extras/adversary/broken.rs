@@ -1,9 +1,9 @@
 //! The properties that the adversary checks, and the report of a failing run.
 
-use serde::{Deserialize, Serialize};
-
-use crate::sim::World;
-use crate::sim::property::Property;
+use raftarium_runs::case::Failure;
+use raftarium_sim::World;
+use raftarium_sim::property::Property;
+use serde::Serialize;
 
 pub(super) const NO_PANIC: &Property = &Property::always(
     "no-panic",
@@ -104,18 +104,4 @@ impl Broken {
 /// Formats an observation as JSON, for values that have no textual description.
 pub(super) fn in_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("it is plain data")
-}
-
-/// A property violation found in a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Failure {
-    /// The seed of the world and of its faults.
-    pub seed: u64,
-    /// The name of the violated property.
-    pub property: String,
-    /// The observation that shows the violation.
-    pub what: String,
-    /// The number of events that had occurred when the run failed.
-    pub event: u64,
 }

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_runs::case::Failure;
+use raftarium_sim::property::Property;
 use serde::{Deserialize, Serialize};
 
 use super::RunResult;
-use super::broken::Failure;
 use super::coverage::{GOALS, Goal};
-use crate::flaw::Flaw;
-use crate::sim::property::Property;
 
 /// The results of the runs of some seeds. The same seeds give the same campaign, in
 /// whatever order they are run.
@@ -144,7 +144,7 @@ impl Campaign {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::adversary::{Changes, simulate};
+    use crate::{Changes, simulate};
 
     fn campaign(seeds: Range<u64>) -> Campaign {
         let mut campaign = Campaign::new();

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::sim::action::Action;
-use crate::sim::property::Property;
+use raftarium_sim::action::Action;
+use raftarium_sim::property::Property;
 
 /// Defines the [`Goal`]s, each with its name in files and its description.
 macro_rules! goals {

@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::ratio::Ratio;
-use crate::sim::scenario::{
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::ratio::Ratio;
+use raftarium_sim::scenario::{
     Batch, ClientSettings, Clock, DiskSettings, Latency, LinkQuality, Protocol, ReadMode,
     ReplicationMode, Scenario, SnapshotSettings, StoreSettings, Timers, Timing, Workload,
 };

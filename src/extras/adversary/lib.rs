@@ -14,7 +14,7 @@
 //!   the surviving replicas have converged to the same state: *liveness*.
 //!
 //! ```
-//! use raftarium::adversary::{Changes, simulate};
+//! use raftarium_adversary::{Changes, simulate};
 //!
 //! let result = simulate(17, &Changes::default());
 //! assert_eq!(result.failure, None);
@@ -22,14 +22,14 @@
 //!
 //! # A failure is data
 //!
-//! Every action goes through [`World::apply`](crate::sim::World::apply) and is recorded. So a run is a
+//! Every action goes through [`World::apply`](raftarium_sim::World::apply) and is recorded. So a run is a
 //! [`Case`]: a recording with its end and its failure, which can be saved as a file and replayed event by
 //! event. A panic in the core is caught (except in wasm, where that is impossible) and is a failure like any
 //! other.
 //!
 //! # Always and sometimes
 //!
-//! The properties of [`property`](crate::sim::property) and of [`CHECKED`] must always hold. Each of the
+//! The properties of [`property`](raftarium_sim::property) and of [`CHECKED`] must always hold. Each of the
 //! [`GOALS`] must be reached somewhere in a [`Campaign`] of many seeds: a campaign in which no leader ever
 //! crashed would prove little about leader crashes.
 //!
@@ -41,9 +41,9 @@
 //! | `nemesis` | draws the faults: their kinds, those that depend on the world's state, and scripted attacks |
 //! | `run` | applies the faults to the world |
 //! | [`liveness`] | chooses the surviving replicas, and checks that they converge |
-//! | `monitor`, `log_oracle` | checks beyond the world's own: against the log, and with the [complete checker](crate::history) |
+//! | `monitor`, `log_oracle` | checks beyond the world's own: against the log, and with the [complete checker](raftarium_history) |
 //! | `coverage` | the coverage goals |
-//! | `case` | the file format of a run |
+//! | [`replay()`] | repeats a saved run, and checks it again |
 //! | [`shrink()`] | reduces a failing run to the shortest scenario that fails |
 //! | `campaign` | sums up many runs, and merges campaigns |
 //!
@@ -51,39 +51,42 @@
 //!
 //! The random choices are not coverage-guided: nothing steers them to code that was never reached. If
 //! sessions expire, clients can't know the outcome of some commands. The log oracle needs those outcomes, so
-//! it then defers to the complete checker of [`history`](crate::history), which may run out of steps without
+//! it then defers to the complete checker of [`history`](raftarium_history), which may run out of steps without
 //! a verdict. The fault phase can leave a cluster without a working quorum, for example by requesting a
 //! membership that can't work. Such a run has no liveness phase.
 
+#![cfg(not(all(test, target_family = "wasm")))]
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+
 mod broken;
 mod campaign;
-mod case;
 mod coverage;
 mod draw;
-pub mod liveness;
+mod liveness;
 mod log_oracle;
 mod monitor;
 mod nemesis;
+mod replay;
 mod run;
-pub(crate) mod shrink;
-
-pub use broken::{CHECKED, Failure};
-pub use campaign::{Campaign, MergeError};
-pub use case::{Case, End, ReplayedEvent};
-pub use coverage::{Coverage, GOALS, Goal};
-pub use shrink::{Effort, ShrinkError, Shrunk, shrink};
+mod shrink;
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use broken::Broken;
+pub use broken::CHECKED;
+pub use campaign::{Campaign, MergeError};
+pub(crate) use coverage::Coverage;
+pub use coverage::{GOALS, Goal};
 use draw::{Drawn, Trust};
-use liveness::LivenessCore;
 use nemesis::Nemesis;
+use raftarium_raft::flaw::Flaw;
+use raftarium_runs::case::{Case, End, Failure, LivenessCore};
+use raftarium_sim::scenario::{ReadMode, Rules};
+pub use replay::{ReplayedEvent, replay};
 use run::Run;
-
-use crate::flaw::Flaw;
-use crate::sim::scenario::{ReadMode, Rules};
+pub use shrink::simpler::renumbered;
+pub use shrink::{Effort, ShrinkError, Shrunk, shrink};
 
 /// Changes to the protocol of a seed's run. The default is none.
 #[derive(Clone, Debug, Default)]

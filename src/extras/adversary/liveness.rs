@@ -16,25 +16,25 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
+use raftarium_raft::kv::Operation;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_runs::case::LivenessCore;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::property::Property;
+use raftarium_sim::scenario::{DiskSettings, LinkQuality, Protocol, Scenario, Workload, true_rate};
+use raftarium_sim::view::{EntryView, ReplicaView, Status, View};
 
 use super::broken::{self, Broken, in_json};
 use super::coverage::Goal;
 use super::monitor::{Monitor, leads};
 use super::nemesis::star;
 use super::run::Run;
-use crate::kv::Operation;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::rng::Pcg32;
-use crate::sim::World;
-use crate::sim::action::{Action, MessageId};
-use crate::sim::property::Property;
-use crate::sim::scenario::{DiskSettings, LinkQuality, Protocol, Scenario, Workload, true_rate};
-use crate::sim::view::{EntryView, ReplicaView, Status, View};
 
 /// A connected quorum must agree on a leader within this many maximum election timeouts. Votes may split
 /// repeatedly if the timeouts are nearly equal.
-pub const LEADER_TIMEOUTS_MAX: u64 = 50;
+pub(crate) const LEADER_TIMEOUTS_MAX: u64 = 50;
 /// A client must find the leader within this many request timeouts. It may waste each of them on a dead
 /// replica.
 const REQUEST_TIMEOUTS_MAX: u64 = 40;
@@ -53,21 +53,6 @@ pub(super) const CHECKED_AT_REST: [&Property; 6] = [
     broken::ANSWERS_FIT_THE_LOG,
     broken::LINEARIZABLE,
 ];
-
-/// The replicas that must converge in the liveness phase. `TigerBeetle` calls them the core.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct LivenessCore {
-    /// The replicas that stay up and connected.
-    pub living: BTreeSet<ReplicaId>,
-    /// The center of the star, if the replicas form one: the only replica that reaches all others.
-    #[serde(default)]
-    pub center: Option<ReplicaId>,
-    /// The number of interventions in the fault phase, if known. Later interventions set up the liveness
-    /// phase.
-    #[serde(default, rename = "storm")]
-    pub faults: Option<usize>,
-}
 
 /// The replicas drawn to survive, and how the others were disabled.
 struct Survivors {
@@ -283,14 +268,14 @@ impl Run {
         let mut led = false;
         loop {
             let view = self.world.view();
-            led |= rest.leader(&view).is_some();
+            led |= agreed_leader(rest, &view).is_some();
             let passed_us = self.world.now_us() - start_us;
-            match rest.is_reached(&view) {
+            match is_reached(rest, &view) {
                 Ok(()) => break,
                 Err(_) if !led && passed_us > limits.leader_us => {
                     let what = format!(
                         "there is no leader among {} after {passed_us} us",
-                        rest.names()
+                        names_of(rest)
                     );
                     return Err(Broken::new(broken::LEADER_EMERGES, what));
                 }
@@ -305,13 +290,13 @@ impl Run {
             }
         }
         self.is_at_rest = true;
-        rest.check(&self.world, &mut self.monitor)
+        check_rest(rest, &self.world, &mut self.monitor)
     }
 
     /// Sends a command if the leader correctly has no entry of its own term, and no client is about to give it one.
     /// Only such an entry commits the older ones (§5.4.2), and replaces a deposed leader's entries in other logs.
     fn replace_no_op(&mut self, rest: &LivenessCore, view: &View) -> Result<(), Broken> {
-        let leader = rest.leader(view).and_then(|it| self.world.memory_of(it.id));
+        let leader = agreed_leader(rest, view).and_then(|it| self.world.memory_of(it.id));
         if self.world.scenario().rules.has_no_opening_entry()
             && leader.is_some_and(|(leader, _)| leader.log().last().term < leader.term())
             && view.clients.iter().all(|client| client.current.is_none())
@@ -344,7 +329,7 @@ impl Limits {
         let catching_up_us = ends.max().unwrap_or(0) * ROUND_TRIP_US;
         let attempt_us = clients.request_timeout_us.max(timeout_us);
         let requests_us = (REQUEST_TIMEOUTS_MAX + queues.max().unwrap_or(0)) * attempt_us;
-        let fetching_us = rest.lacking(world) * ROUND_TRIP_US;
+        let fetching_us = lacking_at_center(rest, world) * ROUND_TRIP_US;
         // A clock stall can't be ended early, and stalls add up.
         let stalls = view.replicas.iter().filter_map(|it| it.stalled_until_us);
         let stalled_us = stalls.max().map_or(0, |it| it.saturating_sub(view.now_us));
@@ -356,133 +341,134 @@ impl Limits {
     }
 }
 
-impl LivenessCore {
-    /// Checks that the cluster has converged, that logs and stores are equal, and that all answers were
-    /// correct.
-    pub(super) fn check(&self, world: &World, monitor: &mut Monitor) -> Result<(), Broken> {
-        let view = world.view();
-        self.is_reached(&view)?;
-        self.is_equal(world, &view)?;
-        monitor.check_answers(world, &view)
-    }
+/// Checks that the cluster has converged, that logs and stores are equal, and that all answers were
+/// correct.
+pub(super) fn check_rest(
+    rest: &LivenessCore,
+    world: &World,
+    monitor: &mut Monitor,
+) -> Result<(), Broken> {
+    let view = world.view();
+    is_reached(rest, &view)?;
+    is_equal(rest, world, &view)?;
+    monitor.check_answers(world, &view)
+}
 
-    /// Returns the names of the surviving replicas, separated by spaces.
-    fn names(&self) -> String {
-        let names: Vec<String> = self.living.iter().map(ToString::to_string).collect();
-        names.join(" ")
-    }
+/// Returns the names of the surviving replicas, separated by spaces.
+fn names_of(rest: &LivenessCore) -> String {
+    let names: Vec<String> = rest.living.iter().map(ToString::to_string).collect();
+    names.join(" ")
+}
 
-    /// Returns the number of entries that other surviving replicas have and the center of the star lacks, or
-    /// 0 if there is no star. Only the center can be elected, and it gets no votes until it has fetched such
-    /// entries.
-    fn lacking(&self, world: &World) -> u64 {
-        let Some(center) = self.center else { return 0 };
-        let entries_of = |id| log_of(world, id).into_iter().map(|it| (it.term, it.index));
-        // Count the entries of all logs, because the center may fetch conflicting logs one after another.
-        let living = self.living.iter();
-        let mut lacking: BTreeSet<_> = living.flat_map(|&id| entries_of(id)).collect();
-        for entry in entries_of(center) {
-            lacking.remove(&entry);
-        }
-        u64::try_from(lacking.len()).unwrap_or(u64::MAX)
+/// Returns the number of entries that other surviving replicas have and the center of the star lacks, or
+/// 0 if there is no star. Only the center can be elected, and it gets no votes until it has fetched such
+/// entries.
+fn lacking_at_center(rest: &LivenessCore, world: &World) -> u64 {
+    let Some(center) = rest.center else { return 0 };
+    let entries_of = |id| log_of(world, id).into_iter().map(|it| (it.term, it.index));
+    // Count the entries of all logs, because the center may fetch conflicting logs one after another.
+    let living = rest.living.iter();
+    let mut lacking: BTreeSet<_> = living.flat_map(|&id| entries_of(id)).collect();
+    for entry in entries_of(center) {
+        lacking.remove(&entry);
     }
+    u64::try_from(lacking.len()).unwrap_or(u64::MAX)
+}
 
-    /// Returns the running leader of the highest term, provided that it is a surviving replica and that all
-    /// surviving members that are connected to it agree on the leader and the term.
-    fn leader<'a>(&self, view: &'a View) -> Option<&'a ReplicaView> {
-        let leader = view.replicas.iter().find(|it| Some(it.id) == view.leader)?;
-        let agreed = self
-            .followers(view, leader)
-            .all(|it| (it.term, it.leader) == (leader.term, Some(leader.id)));
-        (agreed && self.living.contains(&leader.id) && leads(leader)).then_some(leader)
-    }
+/// Returns the running leader of the highest term, provided that it is a surviving replica and that all
+/// surviving members that are connected to it agree on the leader and the term.
+fn agreed_leader<'a>(rest: &LivenessCore, view: &'a View) -> Option<&'a ReplicaView> {
+    let leader = view.replicas.iter().find(|it| Some(it.id) == view.leader)?;
+    let agreed = followers(rest, view, leader)
+        .all(|it| (it.term, it.leader) == (leader.term, Some(leader.id)));
+    (agreed && rest.living.contains(&leader.id) && leads(leader)).then_some(leader)
+}
 
-    /// Returns the surviving replicas that are in the leader's configuration and connected to the leader.
-    /// This includes the leader, unless it is about to leave.
-    fn followers<'a>(
-        &'a self,
-        view: &'a View,
-        leader: &'a ReplicaView,
-    ) -> impl Iterator<Item = &'a ReplicaView> {
-        let members = &leader.membership;
-        let is_member = |id| members.voters.contains(&id) || members.learners.contains(&id);
-        let is_cut = |id| {
-            let ends = [(id, leader.id), (leader.id, id)];
-            view.cuts
-                .iter()
-                .any(|cut| ends.contains(&(cut.from, cut.to)))
-        };
-        view.replicas
+/// Returns the surviving replicas that are in the leader's configuration and connected to the leader.
+/// This includes the leader, unless it is about to leave.
+fn followers<'a>(
+    rest: &'a LivenessCore,
+    view: &'a View,
+    leader: &'a ReplicaView,
+) -> impl Iterator<Item = &'a ReplicaView> {
+    let members = &leader.membership;
+    let is_member = |id| members.voters.contains(&id) || members.learners.contains(&id);
+    let is_cut = |id| {
+        let ends = [(id, leader.id), (leader.id, id)];
+        view.cuts
             .iter()
-            .filter(move |it| self.living.contains(&it.id) && is_member(it.id) && !is_cut(it.id))
-    }
+            .any(|cut| ends.contains(&(cut.from, cut.to)))
+    };
+    view.replicas
+        .iter()
+        .filter(move |it| rest.living.contains(&it.id) && is_member(it.id) && !is_cut(it.id))
+}
 
-    /// Checks from the view alone whether the cluster has converged. The error says what is missing.
-    fn is_reached(&self, view: &View) -> Result<(), Broken> {
-        let Some(leader) = self.leader(view) else {
-            let what = format!("{} do not agree on a leader", self.names());
-            return Err(Broken::new(broken::LEADER_EMERGES, what));
-        };
-        if let Some(client) = view
-            .clients
-            .iter()
-            .find(|it| it.current.is_some() || it.queued > 0)
-        {
-            let what = format!("client {} has no answer", client.id.0);
-            return Err(Broken::new(broken::REQUESTS_ANSWERED, what));
-        }
-        if !leader.membership.outgoing.is_empty() {
-            let what = format!("{} still leads a joint configuration", leader.id);
-            return Err(Broken::new(broken::JOINT_LEFT, what));
-        }
-        let end = leader.log.last_index;
-        for replica in self.followers(view, leader) {
-            let ends = [
-                replica.log.last_index,
-                replica.durable_index,
-                replica.commit_index,
-                replica.last_applied,
-            ];
-            if ends != [end; 4] {
-                let [last, durable, committed, applied] = ends;
-                let what = format!(
-                    "the log of {} ends at {last}, durable up to {durable}, committed up to {committed}, \
-                     applied up to {applied}; the log of {} ends at {end}",
-                    replica.id, leader.id
-                );
-                return Err(Broken::new(broken::LOGS_EQUAL, what));
-            }
-            if replica.receiving.is_some() {
-                let what = format!("{} is still receiving a snapshot", replica.id);
-                return Err(Broken::new(broken::LOGS_EQUAL, what));
-            }
-        }
-        Ok(())
+/// Checks from the view alone whether the cluster has converged. The error says what is missing.
+fn is_reached(rest: &LivenessCore, view: &View) -> Result<(), Broken> {
+    let Some(leader) = agreed_leader(rest, view) else {
+        let what = format!("{} do not agree on a leader", names_of(rest));
+        return Err(Broken::new(broken::LEADER_EMERGES, what));
+    };
+    if let Some(client) = view
+        .clients
+        .iter()
+        .find(|it| it.current.is_some() || it.queued > 0)
+    {
+        let what = format!("client {} has no answer", client.id.0);
+        return Err(Broken::new(broken::REQUESTS_ANSWERED, what));
     }
+    if !leader.membership.outgoing.is_empty() {
+        let what = format!("{} still leads a joint configuration", leader.id);
+        return Err(Broken::new(broken::JOINT_LEFT, what));
+    }
+    let end = leader.log.last_index;
+    for replica in followers(rest, view, leader) {
+        let ends = [
+            replica.log.last_index,
+            replica.durable_index,
+            replica.commit_index,
+            replica.last_applied,
+        ];
+        if ends != [end; 4] {
+            let [last, durable, committed, applied] = ends;
+            let what = format!(
+                "the log of {} ends at {last}, durable up to {durable}, committed up to {committed}, \
+                 applied up to {applied}; the log of {} ends at {end}",
+                replica.id, leader.id
+            );
+            return Err(Broken::new(broken::LOGS_EQUAL, what));
+        }
+        if replica.receiving.is_some() {
+            let what = format!("{} is still receiving a snapshot", replica.id);
+            return Err(Broken::new(broken::LOGS_EQUAL, what));
+        }
+    }
+    Ok(())
+}
 
-    /// Checks that logs and stores are equal after convergence, entry by entry and key by key.
-    fn is_equal(&self, world: &World, view: &View) -> Result<(), Broken> {
-        let Some(leader) = self.leader(view) else {
-            return Ok(());
-        };
-        let (tail, store) = (log_of(world, leader.id), world.store(leader.id, usize::MAX));
-        for replica in self.followers(view, leader) {
-            let entries = log_of(world, replica.id);
-            // Compare as far back as both replicas still have entries.
-            let both = entries.iter().rev().zip(tail.iter().rev());
-            let different = both.into_iter().find(|(one, other)| one != other);
-            if let Some((one, other)) = different {
-                let (id, leader) = (replica.id, leader.id);
-                let what = format!("{id} has {}, {leader} has {}", in_json(one), in_json(other));
-                return Err(Broken::new(broken::LOGS_EQUAL, what));
-            }
-            if world.store(replica.id, usize::MAX) != store {
-                let what = format!("the stores of {} and {} differ", replica.id, leader.id);
-                return Err(Broken::new(broken::LOGS_EQUAL, what));
-            }
+/// Checks that logs and stores are equal after convergence, entry by entry and key by key.
+fn is_equal(rest: &LivenessCore, world: &World, view: &View) -> Result<(), Broken> {
+    let Some(leader) = agreed_leader(rest, view) else {
+        return Ok(());
+    };
+    let (tail, store) = (log_of(world, leader.id), world.store(leader.id, usize::MAX));
+    for replica in followers(rest, view, leader) {
+        let entries = log_of(world, replica.id);
+        // Compare as far back as both replicas still have entries.
+        let both = entries.iter().rev().zip(tail.iter().rev());
+        let different = both.into_iter().find(|(one, other)| one != other);
+        if let Some((one, other)) = different {
+            let (id, leader) = (replica.id, leader.id);
+            let what = format!("{id} has {}, {leader} has {}", in_json(one), in_json(other));
+            return Err(Broken::new(broken::LOGS_EQUAL, what));
         }
-        Ok(())
+        if world.store(replica.id, usize::MAX) != store {
+            let what = format!("the stores of {} and {} differ", replica.id, leader.id);
+            return Err(Broken::new(broken::LOGS_EQUAL, what));
+        }
     }
+    Ok(())
 }
 
 /// Turns on pre-vote and check-quorum, so that removed or distant replicas can't depose the leader (§6).

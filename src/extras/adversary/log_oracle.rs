@@ -7,9 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_sim::view::{EntryView, PairView};
+
 use super::broken::in_json;
-use crate::kv::{Answer, ClientId, Operation};
-use crate::sim::view::{EntryView, PairView};
 
 /// An operation and its answer, with their times.
 #[derive(Clone, Debug)]

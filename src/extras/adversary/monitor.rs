@@ -1,21 +1,20 @@
 //! The monitor observes a run, checks the properties that the world itself does not, and counts the coverage
 //! goals reached.
 
+use raftarium_history::{Completion, History, Verdict, answered, asked};
 use raftarium_input::plain::counted;
+use raftarium_raft::kv::{Answer, ClientId};
+use raftarium_raft::{KeepDecision, Refusal, ReplicaId, Term, TransferDecision};
+use raftarium_sim::action::{Action, MessageId, UnfinishedWrite};
+use raftarium_sim::lease::BrokenLease;
+use raftarium_sim::notice::{LossCause, Notice, TraceEvent};
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::view::{EntryView, ReplicaView, RoleKind, Status, View};
+use raftarium_sim::{World, property};
 
 use super::broken::{self, Broken};
 use super::coverage::{Coverage, Goal};
 use super::log_oracle::{self, ClientResult, ClientResults, RequestName};
-use crate::history::{Completion, History, Verdict, answered, asked};
-use crate::kv::{Answer, ClientId};
-use crate::raft::{KeepDecision, Refusal, ReplicaId, Term, TransferDecision};
-use crate::sim::World;
-use crate::sim::action::{Action, MessageId, UnfinishedWrite};
-use crate::sim::lease::BrokenLease;
-use crate::sim::notice::{LossCause, Notice, TraceEvent};
-use crate::sim::property;
-use crate::sim::scenario::Scenario;
-use crate::sim::view::{EntryView, ReplicaView, RoleKind, Status, View};
 
 /// The maximum number of steps that the complete checker may take per key in one run.
 const STEPS_MAX: u64 = 200_000;

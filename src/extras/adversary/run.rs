@@ -1,15 +1,16 @@
 //! Runs one world under the monitor. Every fault is applied as an action and recorded, so that the run can be
 //! [replayed](super::case).
 
+use raftarium_sim::action::{Action, UnfinishedWrite};
+use raftarium_sim::scenario::{Scenario, TimedAction};
+use raftarium_sim::view::View;
+use raftarium_sim::violation::Violation;
+use raftarium_sim::{Recorder, Recording, Refused, World};
+
 use super::broken::{self, Broken, in_json};
 use super::coverage::Goal;
 use super::monitor::{Monitor, is_blow};
 use super::nemesis::{Awaited, Move, Nemesis};
-use crate::sim::action::{Action, UnfinishedWrite};
-use crate::sim::scenario::{Scenario, TimedAction};
-use crate::sim::view::View;
-use crate::sim::violation::Violation;
-use crate::sim::{Recorder, Recording, Refused, World};
 
 /// The interval at which the monitor inspects the world's state. Notices are processed after every event.
 const LOOK_US: u64 = 100_000;
@@ -230,9 +231,10 @@ pub(super) fn violated(violation: &Violation) -> Broken {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::ReplicaId;
+    use raftarium_sim::scenario::{Latency, LinkQuality, Workload};
+
     use super::*;
-    use crate::raft::ReplicaId;
-    use crate::sim::scenario::{Latency, LinkQuality, Workload};
 
     /// With more than 5,000 answers in 100 ms, followed by the crash of a replica that was paused during that
     /// time, the monitor misses no notice, and all answers match the log.

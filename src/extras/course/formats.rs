@@ -2,9 +2,10 @@
 
 use std::fmt::Write as _;
 
+use raftarium_text::printable::{no_formula, printed, record};
+
 use super::outcome::Figure;
 use super::row::{Cell, Row, Standing};
-use crate::text::printable::{no_formula, printed, record};
 
 const FIGURES: [Figure; 4] = [
     Figure::TotalMsgs,
@@ -28,7 +29,6 @@ pub fn text(rows: &[Row]) -> String {
 }
 
 /// Returns the header and one line for each row, in aligned columns and without remarks. `cell` formats the figures.
-#[doc(hidden)]
 pub fn lines(rows: &[Row], cell: fn(&Cell) -> String) -> Vec<String> {
     let table = columns(rows, printed, cell);
     let widths = widths(&table);
@@ -202,7 +202,9 @@ fn is_plain(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Choice, Table};
+    use raftarium_runs::test_file::Choice;
+
+    use super::super::Table;
     use super::*;
 
     #[test]

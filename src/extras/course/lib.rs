@@ -2,23 +2,25 @@
 //! replicated key-value store on Raft, judged on correctness, messages, failures, duplicates and latency.
 //!
 //! A [`TestFile`] gives the number of replicas, the requests and their times, the message loss, the faults,
-//! and the criteria for a good result. A [`Run`] applies the file to a [`World`](crate::sim::World) and
+//! and the criteria for a good result. A [`Run`] applies the file to a [`World`](raftarium_sim::World) and
 //! produces an [`Outcome`]. [`Settings`] holds everything that a test file leaves open. A [`Table`] runs many
 //! files, each with one [`Choice`] or several, and reports each file's result. The page and the command line
 //! show the same table.
 //!
 //! ```
-//! use raftarium::course::{Run, Settings, TestFile, shipped};
+//! use raftarium_course::Run;
+//! use raftarium_runs::test_file::{Settings, TestFile, shipped};
 //!
 //! let (name, json) = shipped()[0];
 //! let file = TestFile::from_json(json)?;
 //! let outcome = Run::new(file, &Settings::default(), 7, name)?.finish();
 //! assert!(outcome.passed());
-//! # Ok::<(), raftarium::sim::scenario::ScenarioError>(())
+//! # Ok::<(), raftarium_sim::scenario::ScenarioError>(())
 //! ```
 //!
-//! This module reads every file that the course's simulator reads, and more: see [`TestFile::from_json`]. A
-//! field that is ignored, or interpreted differently from the course's simulator, gets a remark.
+//! [`TestFile`]: raftarium_runs::test_file::TestFile
+//! [`Settings`]: raftarium_runs::test_file::Settings
+//! [`Choice`]: raftarium_runs::test_file::Choice
 //!
 //! # A run
 //!
@@ -46,14 +48,9 @@
 //!
 //! # Implementation
 //!
-//! All requests and events reach the world as actions, so a run is a [`Recording`](crate::sim::Recording):
+//! All requests and events reach the world as actions, so a run is a [`Recording`](raftarium_sim::Recording):
 //! a scenario, a seed and interventions. It can be watched and rewound like any other recording, and the
 //! world's checkers apply. The answers must also be linearizable, which is more than the course requires.
-//!
-//! A test file can [also](TestFile::scenario) be used as a scenario. Its requests and events then become
-//! timed actions with the world's own clients. Those clients follow redirects by themselves, send one request
-//! at a time, and retry if no answer arrives. So the scenario is only for watching, and the figures come from
-//! a run.
 //!
 //! # Limits
 //!
@@ -62,31 +59,20 @@
 //! there is no leader. A request does not remember its earlier ids, so a put that was sent twice may be
 //! applied twice. The linearizability check allows for that.
 
-mod choice;
-pub(crate) mod clients;
-mod decimal;
-pub(crate) mod file;
+#![cfg(not(all(test, target_family = "wasm")))]
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+
 pub mod formats;
-pub(crate) mod outcome;
-pub(crate) mod plan;
+mod outcome;
 #[cfg(not(target_family = "wasm"))]
-#[doc(hidden)]
 pub mod processes;
 mod row;
 mod run;
-pub(crate) mod settings;
-mod shipped;
 mod table;
 #[cfg(test)]
 mod tests;
-mod watch;
 
-pub use choice::{Choice, Reads};
-pub use decimal::Decimal;
-pub use file::{Benchmarks, Event, EventKind, TestFile, Tests};
-pub use outcome::{Fault, Figure, Grade, Outcome, Tally, Tier, median_of};
+pub use outcome::{Figure, Grade, Outcome, Tally, Tier};
 pub use row::{Cell, Next, Row, Standing};
 pub use run::Run;
-pub use settings::{CLIENTS, Settings};
-pub use shipped::shipped;
 pub use table::{FILES_MAX, FileRuns, Progress, SEEDS_MAX, Table};

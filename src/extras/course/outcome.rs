@@ -3,11 +3,9 @@
 use std::fmt;
 
 use raftarium_input::plain::counted;
+use raftarium_runs::test_file::{Decimal, TestFile};
+use raftarium_sim::violation::Violation;
 use serde::Serialize;
-
-use super::decimal::Decimal;
-use super::file::TestFile;
-use crate::sim::violation::Violation;
 
 /// The outcome of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -274,7 +272,7 @@ impl Tally {
 }
 
 /// The median of each figure over several runs of a file, graded.
-pub fn median_of<'a>(file: &TestFile, runs: impl Iterator<Item = &'a Tally>) -> Vec<Grade> {
+pub(crate) fn median_of<'a>(file: &TestFile, runs: impl Iterator<Item = &'a Tally>) -> Vec<Grade> {
     let runs: Vec<&Tally> = runs.collect();
     let grade = |figure, tiers| {
         let mut values: Vec<u64> = runs.iter().filter_map(|it| it.millionths(figure)).collect();
@@ -377,7 +375,7 @@ mod tests {
     type Spoil = fn(&mut Tally);
 
     fn file() -> TestFile {
-        let (_, json) = crate::course::shipped()[0];
+        let (_, json) = raftarium_runs::test_file::shipped()[0];
         TestFile::from_json(json).expect("it ships")
     }
 

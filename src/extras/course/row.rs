@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use raftarium_runs::test_file::Decimal;
 use serde::Serialize;
 
-use super::decimal::Decimal;
 use super::outcome::{Figure, Grade, Tier};
 
 /// One row of the results table, formatted as text.

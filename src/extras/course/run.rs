@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::clients::{Clients, Expected, choose};
-use super::file::{EventKind, TestFile};
+use raftarium_history::{Completion, History, Value, Verdict, answered, asked};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::test_file::{
+    CLIENTS, Clients, EventKind, Expected, Plan, Planned, Scheduled, Settings, TestFile, choose,
+    majority, plan,
+};
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{ScenarioError, Workload};
+use raftarium_sim::view::Endpoint;
+use raftarium_sim::{Recorder, Recording, Refused, World};
+
 use super::outcome::{Fault, Outcome, Tally};
-use super::plan::{Plan, Planned, Scheduled, majority, plan};
-use super::settings::{CLIENTS, Settings};
-use crate::history::{Completion, History, Value, Verdict, answered, asked};
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::action::{Action, Target};
-use crate::sim::notice::TraceEvent;
-use crate::sim::scenario::{ScenarioError, Workload};
-use crate::sim::view::Endpoint;
-use crate::sim::{Recorder, Recording, Refused, World};
 
 /// The first of the world's clients that send the test file's requests. Client 1 is the user of the page.
 const FIRST: u16 = 2;
@@ -124,7 +125,7 @@ impl Run {
     }
 
     /// Returns the elapsed and the total virtual time of the run, in microseconds.
-    pub fn progress_us(&self) -> (u64, u64) {
+    pub(crate) fn progress_us(&self) -> (u64, u64) {
         (self.world.now_us(), self.file.length_us())
     }
 

@@ -4,15 +4,14 @@
 use std::ops::Range;
 
 use raftarium_input::plain::counted;
+use raftarium_runs::test_file::{Choice, TestFile};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::ScenarioError;
 use serde::Serialize;
 
-use super::choice::Choice;
-use super::file::TestFile;
 use super::outcome::{Fault, Grade, Outcome, median_of};
 use super::row::{Cell, Row, Standing};
 use super::run::Run;
-use crate::sim::Recording;
-use crate::sim::scenario::ScenarioError;
 
 /// The most files that a table may have.
 pub const FILES_MAX: usize = 1_000;
@@ -339,8 +338,9 @@ impl FileRuns {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_runs::test_file::{Reads, shipped};
+
     use super::*;
-    use crate::course::{Reads, shipped};
 
     fn text(name: &str) -> &'static str {
         shipped()

@@ -1,8 +1,11 @@
 //! Runs the shipped test files.
 
+use raftarium_runs::test_file::{Settings, TestFile, shipped};
+use raftarium_sim::scenario::{ReadMode, ReplicationMode};
+use raftarium_sim::{Recording, World};
+
+use super::outcome::Fault;
 use super::*;
-use crate::sim::scenario::{ReadMode, ReplicationMode};
-use crate::sim::{Recording, World};
 
 fn file(name: &str) -> TestFile {
     let (_, json) = shipped()

@@ -1,39 +1,17 @@
-//! Lists the shipped test files and the details of the scenarios' lessons, and gives the sentences of `src/text` to the modules that print them.
+//! Gives the sentences of stories and tables to this package, with their translations.
 
 use raftarium_sentence::generate;
 
-/// The files of `src/text/en` that Rust uses. The others belong to the page, and editing them must rebuild no Rust.
-const SUBJECTS: &[&str] = &[
-    "decisions",
-    "figure",
-    "figure-labels",
-    "interventions",
-    "links",
-    "observed",
-    "narration",
-    "notes",
-    "notices",
-    "requests",
-];
+/// The files of `src/text/en` that this package uses.
+const SUBJECTS: &[&str] = &["figure", "figure-labels", "narration", "notes"];
 
 fn main() {
-    println!("cargo::rustc-check-cfg=cfg(rust_analyzer)");
-    let sources = generate::package().join("src");
-    for (folder, name) in [
-        ("course/shipped", "test_files.rs"),
-        ("lesson/scenarios", "scenarios.rs"),
-    ] {
-        let list = generate::list(&sources.join(folder), |_| String::new());
-        generate::write(name, &list);
-    }
+    let text = generate::text_package();
     for subject in SUBJECTS {
-        generate::sentences(&sources.join("text/en"), subject);
+        generate::sentences(&text.join("en"), subject);
     }
     #[cfg(feature = "adapters")]
-    generate::write(
-        "translations.rs",
-        &translations::list(&sources.join("text")),
-    );
+    generate::write("translations.rs", &translations::list(&text));
 }
 
 /// Only the command line and the adapters have translations, so editing one rebuilds nothing for `serve`.
@@ -58,7 +36,7 @@ mod translations {
         "violations",
     ];
 
-    /// Returns the source code of the languages in `src/text/translation.rs`.
+    /// Returns the source code of the languages in `src/extras/figures/translation.rs`.
     pub(super) fn list(folder: &Path) -> String {
         // Watching the folder would also watch the page's labels. So a new language needs any other change to count.
         let entries = std::fs::read_dir(folder).expect("it is part of the package");

@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::lesson::is_exercise;
-use crate::link::{self, EXERCISE};
+use raftarium_input::link::EXERCISE;
+use raftarium_runs::lesson::is_exercise;
+use raftarium_runs::link;
 
 /// The number of characters in the checksum at the end of a code.
 const CHECK_DIGITS: usize = 6;

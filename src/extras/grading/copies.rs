@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_runs::lesson::{Replayed, TaskResult, run_of_task};
+use raftarium_runs::link;
+use raftarium_sim::{Intervention, Seek, SeekRequest, SeekTo, Timeline};
+
 use super::student::GradedStudent;
-use crate::lesson::run_of_task;
-use crate::lesson::{Replayed, TaskResult};
-use crate::link;
-use crate::sim::{Intervention, Seek, SeekRequest, SeekTo, Timeline};
 
 /// Two identical solutions are flagged as copies only if at least this many of their actions occur at freely
 /// chosen times. A class of 200 has 20,000 pairs of students, and a click can land on only some hundreds of

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use raftarium_text::printable::printed;
+
 use super::class::Source;
 use super::table::{Row, Table};
-use crate::text::printable::printed;
 
 /// The values of an earlier output that the new results must report.
 #[derive(Clone, Debug, Default)]

@@ -1,12 +1,12 @@
 //! The unit of input: a row, a line, a mail or a file.
 
+use raftarium_text::printable::printed;
 use xxhash_rust::xxh64::xxh64;
 
 use super::codes;
 use super::files::Unread;
 use super::lines::without_markup;
 use super::number::Number;
-use crate::text::printable::printed;
 
 /// The number of characters of a submission that the teacher is shown.
 const EXCERPT_CHARACTERS: usize = 400;

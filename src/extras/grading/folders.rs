@@ -1,10 +1,11 @@
 //! Reads an entry from each of the students' own files, and the names that Moodle and Canvas give to such files.
 
+use raftarium_text::printable::printed;
+
 use super::codes;
 use super::entry::{Entry, Origin, excerpt};
 use super::files::{Document, FILE_CODES_MAX, Unread, without_extension};
 use super::matching::Matcher;
-use crate::text::printable::printed;
 
 /// Returns one entry for each file.
 pub(super) fn read(documents: &[&Document], matcher: &Matcher) -> Vec<Entry> {

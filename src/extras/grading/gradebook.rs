@@ -3,6 +3,10 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use raftarium_runs::lesson::Lesson;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_text::printable::{no_formula, printed};
+
 use super::class::{Class, Source};
 use super::columns::TableKind;
 use super::earlier::StudentRows;
@@ -13,9 +17,6 @@ use super::points::Points;
 use super::student::GradedStudent;
 use super::table::{Row, Table};
 use super::{GradingOptions, moodle};
-use crate::lesson::Lesson;
-use crate::sim::scenario::ScenarioError;
-use crate::text::printable::{no_formula, printed};
 
 /// The columns that Canvas's import requires, each with the heading of its source in a quiz report.
 const CANVAS_COLUMNS: [(&str, &str); 5] = [

@@ -11,6 +11,9 @@
 //!
 //! Points are given only for a code that was replayed. In doubt, a student's points stay empty and the result says why.
 
+#![cfg(not(all(test, target_family = "wasm")))]
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+
 mod class;
 mod codes;
 mod columns;
@@ -37,20 +40,20 @@ mod student;
 mod table;
 mod watch;
 
-pub use self::files::{CODES_BYTES_MAX, FILES_MAX, bytes_max};
-pub use self::matching::ANSWERS_BYTES_MAX;
-pub use self::options::GradingOptions;
-pub use self::replacing::{ReasonToKeep, ResultsFormat};
-pub use self::sheet::{GradingReport, Sheet};
-
 use std::collections::BTreeMap;
+
+use raftarium_runs::lesson::{Lesson, Replayed, Replayer};
+use raftarium_sim::scenario::ScenarioError;
 
 use self::class::Class;
 use self::earlier::Earlier;
 use self::files::Documents;
+pub use self::files::{FILES_MAX, bytes_max};
+pub use self::matching::ANSWERS_BYTES_MAX;
 use self::matching::Answers;
-use crate::lesson::{Lesson, Replayed, Replayer};
-use crate::sim::scenario::ScenarioError;
+pub use self::options::GradingOptions;
+pub use self::replacing::{ReasonToKeep, ResultsFormat};
+pub use self::sheet::{GradingReport, Sheet};
 
 /// The grading of one exercise: add the files, [prepare](Self::prepare), and [finish](Self::finish).
 ///

@@ -2,9 +2,10 @@
 
 use std::ops::RangeInclusive;
 
+use raftarium_runs::lesson::is_exercise;
+use raftarium_text::printable::printed;
+
 use super::codes::{self, Found};
-use crate::lesson::is_exercise;
-use crate::text::printable::printed;
 
 /// The Braille patterns, of which there is one for each byte. They stand for invalid bytes in a file's name.
 pub(super) const PATTERNS: RangeInclusive<char> = '\u{2800}'..='\u{28ff}';

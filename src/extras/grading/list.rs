@@ -1,10 +1,11 @@
 //! Reads entries from a text that is no table: a line for each student, a name next to each code, or mails.
 
+use raftarium_text::printable::printed;
+
 use super::codes;
 use super::entry::{Entry, excerpt};
 use super::lines::{Line, SEPARATORS, has_word, is_among, words};
 use super::number::Number;
-use crate::text::printable::printed;
 
 /// Words that mark a line above the first code as a title.
 const TITLE_WORDS: &str = "homework exercise assignment lab sheet codes solutions submissions answers group class \

@@ -2,15 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_runs::lesson::{
+    BY_ITSELF, Lesson, Replayed, TaskResult, is_exercise, seed_of_number,
+};
+use raftarium_runs::link::{self, LinkError};
+use raftarium_text::printable::printed;
+
 use super::class::{Class, Source};
 use super::entry::Entry;
 use super::matching::Student;
 use super::number::{Check, Number};
 use super::points::Points;
 use super::student::{GradeStatus, GradedStudent, GradedTask, without_code};
-use crate::lesson::{BY_ITSELF, Lesson, Replayed, TaskResult, is_exercise, seed_of_number};
-use crate::link::{self, LinkError};
-use crate::text::printable::printed;
 
 /// Computes each student's result and points from the replayed codes of one class.
 pub(super) struct Marker<'a> {

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use raftarium_runs::lesson::seed_of_number;
+
 use super::lines::{SEPARATORS, has_word, without_markup};
-use crate::lesson::seed_of_number;
 
 /// A group of this many digits or more is taken for a student number, and not for the number of a group or an attempt.
 const LONG_DIGITS: usize = 4;

@@ -3,13 +3,13 @@
 use std::fmt::Write as _;
 
 use raftarium_input::plain::counted;
+use raftarium_text::printable::printed;
 use serde::Serialize;
 
 use super::entry::{Caution, Detail};
 use super::marker::Marker;
 use super::matching::{Doubt, Question};
 use super::student::GradedStudent;
-use crate::text::printable::printed;
 
 /// A submission whose owner the teacher decides.
 #[derive(Clone, Debug, Serialize)]

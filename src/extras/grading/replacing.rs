@@ -7,6 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_text::printable::printed;
 use serde::Serialize;
 
 use super::class::Source;
@@ -17,8 +19,6 @@ use super::marks::values_warning;
 use super::sheet::summary;
 use super::table::{Row, Table};
 use super::{Grading, codes, lines};
-use crate::sim::scenario::ScenarioError;
-use crate::text::printable::printed;
 
 /// A form in which the results are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,6 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use raftarium_input::plain::counted;
+use raftarium_runs::lesson::{Lesson, Replayed};
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_text::decimal_seconds;
+use raftarium_text::printable::{no_formula, printed, record};
 use serde::Serialize;
 
 use super::class::{Class, Source};
@@ -17,10 +21,6 @@ use super::questions::{self, GradingQuestion};
 use super::student::{GradeStatus, GradedStudent};
 use super::table::Table;
 use super::{GradingOptions, copies};
-use crate::lesson::{Lesson, Replayed};
-use crate::sim::scenario::ScenarioError;
-use crate::text::decimal_seconds;
-use crate::text::printable::{no_formula, printed, record};
 
 /// The results of a class, with one row for each student.
 #[derive(Clone, Debug)]
@@ -164,19 +164,16 @@ impl Sheet {
     }
 
     /// Returns the [table of results](Self::csv) with each student's points and files, and with the open questions.
-    #[doc(hidden)]
     pub fn details(&self) -> String {
         self.results_table(true)
     }
 
     /// Lists the open questions. The text is empty if there are none.
-    #[doc(hidden)]
     pub fn questions(&self) -> String {
         questions::text(&self.open())
     }
 
     /// Lists the unused rows, the open questions and the warnings, for which the [table](Self::csv) has no room.
-    #[doc(hidden)]
     pub fn remarks(&self) -> String {
         self.remarks_with(&self.input_warnings)
     }
@@ -335,13 +332,11 @@ impl Sheet {
     }
 
     /// Returns the teacher's table with the points filled in.
-    #[doc(hidden)]
     pub fn gradebook(&self) -> String {
         self.target.write(&self.class, &self.report.students)
     }
 
     /// Returns the text that accompanies the [gradebook](Self::gradebook): the students to look at, and the warnings.
-    #[doc(hidden)]
     pub fn review(&self) -> String {
         let students = self.report.students.iter();
         let marked: Vec<_> = students.filter(|student| student.needs_review).collect();
@@ -370,7 +365,6 @@ impl Sheet {
     }
 
     /// Returns the results as data.
-    #[doc(hidden)]
     pub fn report(&self) -> &GradingReport {
         &self.report
     }

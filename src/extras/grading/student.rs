@@ -1,15 +1,15 @@
 //! The result of one student.
 
 use raftarium_input::plain::counted;
+use raftarium_runs::lesson::is_exercise;
+use raftarium_text::printable::printed;
+use raftarium_text::seconds;
 use serde::Serialize;
 
 use super::entry::Entry;
 use super::files::Unread;
 use super::matching::Student;
 use super::points::Points;
-use crate::lesson::is_exercise;
-use crate::text::printable::printed;
-use crate::text::seconds;
 
 /// The verdict on a student. The variants are ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

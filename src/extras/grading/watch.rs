@@ -1,9 +1,9 @@
 //! Makes the link with which a teacher watches a solution.
 
-use crate::lesson::{Lesson, TaskResult, run_of_task};
-use crate::link::{self, Shared, SharedView};
-use crate::sim::scenario::Story;
-use crate::sim::{SeekRequest, SeekTo, ShownMoment, Timeline};
+use raftarium_runs::lesson::{Lesson, TaskResult, run_of_task};
+use raftarium_runs::link::{self, Shared, SharedView};
+use raftarium_sim::scenario::Story;
+use raftarium_sim::{SeekRequest, SeekTo, ShownMoment, Timeline};
 
 /// Returns a link to a code's run for the task with this position. The link opens paused at the beginning of the
 /// task, and its narration has the student's name and the task's text.

@@ -31,11 +31,8 @@ pub fn answered(answer: &kv::Answer) -> Completion {
         kv::Answer::NotSwapped { found } => Answer::NotSwapped {
             found: Some(found.as_deref().into()),
         },
-        // A copy of the command may have been applied, or not.
-        kv::Answer::Forgotten | kv::Answer::Expired => return Completion::Info,
-        kv::Answer::TooManySessions | kv::Answer::StoreFull | kv::Answer::TooLarge { .. } => {
-            return Completion::Fail;
-        }
+        _ if answer.is_refusal() => return Completion::Fail,
+        _ => return Completion::Info,
     })
 }
 

@@ -8,13 +8,13 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::{ReplicaId, Term};
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::{Goal, Moment, Recording};
 use serde::{Deserialize, Serialize};
 
 use super::past::{Past, RequestError, election_us, within};
-use crate::raft::{ReplicaId, Term};
-use crate::sim::action::Action;
-use crate::sim::notice::TraceEvent;
-use crate::sim::{Goal, Moment, Recording};
 
 /// The distance from the earliest sampled moment to the failure, in events.
 const EVENTS_BACK: u64 = 8_192;

@@ -3,13 +3,12 @@
 //! The page's own world keeps only the data that its views need. A [`Tracker`] runs in a worker, catches up
 //! on request, and replays only the new events.
 
+use raftarium_sim::notice::Notice;
+use raftarium_sim::{Intervention, Moment, Recording, ReplayError, World};
 use serde::{Deserialize, Serialize};
 
-use crate::sim::notice::Notice;
-use crate::sim::{Intervention, Moment, Recording, ReplayError, World};
-
 /// The maximum number of events replayed per call, so that the page can show progress and change its request.
-pub const EVENTS_AT_ONCE: u64 = 100_000;
+pub(crate) const EVENTS_AT_ONCE: u64 = 100_000;
 /// The maximum number of earlier states that are kept for rewinding.
 const COPIES_MAX: usize = 8;
 /// The minimum distance between saved states, in events.

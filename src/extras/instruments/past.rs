@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 
-use crate::sim::{Goal, Intervention, Moment, Recording, World};
+use raftarium_sim::{Goal, Intervention, Moment, Recording, World};
 
 /// An error in a job's request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

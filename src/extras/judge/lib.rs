@@ -24,7 +24,7 @@
 //!
 //! Start with `data/run.rs`, and then read [`Judge::proceed`] and [`Judge::finish`].
 //!
-//! A run on the command line takes these steps. The first two and the last two are in `src/cli/judge`.
+//! A run on the command line takes these steps. The first two and the last two are in `src/cli/programs/judge`.
 //!
 //! | | file | function | step |
 //! |---|---|---|---|
@@ -39,7 +39,7 @@
 //! | 9 | `summary.rs` | `Summary::add` | counts the verdict |
 //! | 10 | `report.rs` | `write` | writes the shortest failing run into the viewer |
 //!
-//! Replicas that speak the networks course's protocol are judged by `raftarium::course::processes`, beside that
+//! Replicas that speak the networks course's protocol are judged by `raftarium_course::processes`, beside that
 //! course's test files.
 //!
 //! The Rust interface serves Raftarium's own programs, and may change. The protocols and the JSON of a [`Run`] stay.

@@ -116,6 +116,19 @@ pub struct Logged {
 pub struct NotACommand;
 
 impl Answer {
+    /// True if the store refused the command because of a limit, so that the command has no effect.
+    pub fn is_refusal(&self) -> bool {
+        matches!(
+            self,
+            Self::TooManySessions | Self::StoreFull | Self::TooLarge { .. }
+        )
+    }
+
+    /// True if the store no longer knows the command's result. A copy of the command may have been applied, or not.
+    pub fn is_unknown(&self) -> bool {
+        matches!(self, Self::Forgotten | Self::Expired)
+    }
+
     /// Returns the number of bytes of text in the answer.
     pub fn weight(&self) -> usize {
         match self {

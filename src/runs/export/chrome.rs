@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Display, Write as _};
 
+use raftarium_sim::causality::{HappeningId, MessageSummary, Place, What};
 use serde_json::{Value, json};
 
 use super::words::name;
 use super::{Stretch, words};
-use crate::sim::causality::{HappeningId, MessageSummary, Place, What};
 
 /// The process id. The whole cluster is one process.
 const PID: u32 = 1;

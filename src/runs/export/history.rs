@@ -1,24 +1,23 @@
 //! Exports the clients' requests and answers in the format that
-//! [`History::from_text`](crate::history::History::from_text) reads.
+//! `raftarium linearizable` reads.
 //!
 //! A client may be given an operation while another is in progress. So each operation is a process of its
 //! own, which starts when the operation is requested.
 
 use std::fmt::Write as _;
 
+use raftarium_raft::kv::{Answer, Operation};
+use raftarium_sim::causality::{Place, What};
 use serde_json::{Value, json};
 
 use super::Stretch;
-use crate::history::{Completion, answered};
-use crate::kv::Operation;
-use crate::sim::causality::{Place, What};
 
 /// The error for a history that does not begin with the run. Such a history would be misleading, because the
 /// initial values of the keys are unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "a history must begin at the start of the run, when the store is empty; this interval begins at {}",
-    crate::text::seconds(*.from_us)
+    raftarium_text::seconds(*.from_us)
 )]
 pub struct NotFromTheStart {
     /// The start of the exported part of the run, in microseconds of virtual time.
@@ -46,7 +45,7 @@ pub fn history(stretch: &Stretch<'_>) -> Result<String, NotFromTheStart> {
 
 /// Exports one part of a clients' history that is too long for one event graph. The first part begins with
 /// the run, and each later part begins where the previous graph [was
-/// full](crate::sim::causality::CausalGraph::full_at_us).
+/// full](raftarium_sim::causality::CausalGraph::full_at_us).
 pub fn history_part(stretch: &Stretch<'_>) -> String {
     let mut lines = String::new();
     if stretch.from_us == 0 {
@@ -69,10 +68,12 @@ pub fn history_part(stretch: &Stretch<'_>) -> String {
                 operation,
                 answer,
             } => {
-                let kind = match answered(answer) {
-                    Completion::Ok(_) => "ok",
-                    Completion::Fail => "fail",
-                    Completion::Info => "info",
+                let kind = if answer.is_refusal() {
+                    "fail"
+                } else if answer.is_unknown() {
+                    "info"
+                } else {
+                    "ok"
                 };
                 let mut event = event(&process(*sequence), kind, operation);
                 if kind == "ok" {
@@ -104,8 +105,7 @@ fn event(process: &str, kind: &str, operation: &Operation) -> Value {
 }
 
 /// Adds the result of a successful operation to its event.
-fn add_result(event: &mut Value, answer: &crate::kv::Answer) {
-    use crate::kv::Answer;
+fn add_result(event: &mut Value, answer: &Answer) {
     match answer {
         Answer::Value { value } => event["value"] = json!(value),
         Answer::Deleted { existed } => event["existed"] = json!(existed),

@@ -3,10 +3,10 @@
 
 use std::fmt::Write as _;
 
+use raftarium_sim::causality::{HappeningId, VectorClocks};
 use serde_json::json;
 
 use super::{Stretch, words};
-use crate::sim::causality::{HappeningId, VectorClocks};
 
 /// The version of the format. It increases whenever readers would have to change.
 const VERSION: u32 = 1;

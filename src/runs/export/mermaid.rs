@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use raftarium_sim::causality::{Happening, Place, What};
+use raftarium_sim::view::RoleKind;
+
 use super::{Stretch, words};
-use crate::sim::causality::{Happening, Place, What};
-use crate::sim::view::RoleKind;
 
 /// The size limits of a diagram. By default Mermaid rejects a text of more than 50,000 characters, and it
 /// takes minutes to draw more than a few hundred arrows.
@@ -53,7 +54,7 @@ pub(super) fn drawn(stretch: &Stretch<'_>) -> Diagram {
         }
         say(&mut text, &line);
     }
-    if let Some(from) = ends_us.map(crate::text::seconds) {
+    if let Some(from) = ends_us.map(raftarium_text::seconds) {
         say(
             &mut text,
             &format!("Note over {all}: too many events to draw from {from} on"),

@@ -26,13 +26,11 @@ pub use chrome::chrome;
 pub use history::{NotFromTheStart, history, history_part};
 pub use lines::lines;
 pub use mermaid::mermaid;
+use raftarium_sim::causality::{CausalGraph, Happening, HappeningId, What};
+use serde::Serialize;
 pub use shiviz::{SHIVIZ_PARSER, shiviz};
 pub use svg::svg;
 pub use tla::tla;
-
-use serde::Serialize;
-
-use crate::sim::causality::{CausalGraph, Happening, HappeningId, What};
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -136,7 +134,7 @@ impl Stretch<'_> {
 
     /// Returns a note that the end of the stretch is missing, if the graph was full.
     fn left_out(&self) -> Option<String> {
-        let from = crate::text::seconds(self.graph.full_at_us()?);
+        let from = raftarium_text::seconds(self.graph.full_at_us()?);
         Some(format!(
             "the end is left out: the size limit was reached at {from}"
         ))

@@ -3,8 +3,9 @@
 
 use std::fmt::Write as _;
 
+use raftarium_sim::causality::{Happening, Place, VectorClocks};
+
 use super::{Stretch, words};
-use crate::sim::causality::{Happening, Place, VectorClocks};
 
 /// The regular expression with which ShiViz must parse the log.
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";

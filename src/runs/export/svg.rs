@@ -3,9 +3,10 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_sim::causality::{Happening, Place, What};
+use raftarium_sim::view::{MessageKind, RoleKind, Status};
+
 use super::{Stretch, words};
-use crate::sim::causality::{Happening, Place, What};
-use crate::sim::view::{MessageKind, RoleKind, Status};
 use crate::svg::typeset::Font;
 use crate::svg::{Colours, Svg};
 
@@ -44,8 +45,8 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
         "{}, seed {}, {} to {}{}",
         stretch.title,
         stretch.seed,
-        crate::text::seconds(stretch.from_us),
-        crate::text::seconds(end_us),
+        raftarium_text::seconds(stretch.from_us),
+        raftarium_text::seconds(end_us),
         stretch.left_out_clause(),
     );
     svg.text(LEFT, 20, HEADING, &heading).fill(ink);

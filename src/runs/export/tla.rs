@@ -9,11 +9,12 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use raftarium_sim::causality::{Happening, MessageSummary, Place, What};
+use raftarium_sim::view::{Endpoint, MessageKind, RoleKind};
+use raftarium_text::printable::one_line;
+
 use super::words::name;
 use super::{Stretch, words};
-use crate::sim::causality::{Happening, MessageSummary, Place, What};
-use crate::sim::view::{Endpoint, MessageKind, RoleKind};
-use crate::text::printable::one_line;
 
 /// Exports a part of a run as a TLA+ module that lists the replicas' steps.
 pub fn tla(stretch: &Stretch<'_>) -> String {

@@ -3,12 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use raftarium_sim::causality::{Happening, MessageSummary, Outcome, Place, What};
+use raftarium_sim::view::RoleKind;
+use raftarium_text::printable::one_line;
 use serde::Serialize;
-
-use crate::sim::causality::{Happening, MessageSummary, Outcome, Place, What};
-use crate::sim::view::RoleKind;
-use crate::text;
-use crate::text::printable::one_line;
 
 /// The name of an enum's variant, as serde writes it.
 pub(super) fn name(value: &impl Serialize) -> &'static str {
@@ -84,7 +82,7 @@ fn what(happening: &Happening) -> String {
         } => "heartbeat due".into(),
         What::TimedOut { .. } => "timer".into(),
         What::Decided(decision) => match happening.replica() {
-            Some(id) => text::decision(id, decision),
+            Some(id) => raftarium_text::decision(id, decision),
             None => name(decision).into(),
         },
         What::Became { role, term, .. } => format!("{role} in term {term}"),
@@ -97,17 +95,19 @@ fn what(happening: &Happening) -> String {
         What::SnapshotTaken { index } => format!("snapshot to {index}"),
         What::ReadServed { index, .. } => format!("read at {index}"),
         What::Done(action) => format!("done: {}", name(&**action)),
-        What::Noted(event) => text::event(event).unwrap_or_else(|| name(&**event).into()),
-        What::Asked { operation, .. } => format!("ask: {}", text::request(operation).english()),
+        What::Noted(event) => raftarium_text::event(event).unwrap_or_else(|| name(&**event).into()),
+        What::Asked { operation, .. } => {
+            format!("ask: {}", raftarium_text::request(operation).english())
+        }
         What::Told {
             operation, answer, ..
         } => format!(
             "answer to {}: {}",
-            text::request(operation).english(),
-            text::answered(answer).english()
+            raftarium_text::request(operation).english(),
+            raftarium_text::answered(answer).english()
         ),
         What::GaveUp { operation, .. } => {
-            format!("give up: {}", text::request(operation).english())
+            format!("give up: {}", raftarium_text::request(operation).english())
         }
         other => name(other).replace('_', " "),
     }
@@ -115,10 +115,11 @@ fn what(happening: &Happening) -> String {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::ReplicaId;
+    use raftarium_sim::scenario::action::Action;
+    use raftarium_sim::view::MessageKind;
+
     use super::*;
-    use crate::raft::ReplicaId;
-    use crate::sim::scenario::action::Action;
-    use crate::sim::view::MessageKind;
 
     #[test]
     fn each_kind_of_variant_has_its_name() {

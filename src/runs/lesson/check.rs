@@ -1,9 +1,10 @@
 //! Validates a lesson.
 
+use raftarium_raft::{NUMBER_MAX, ReplicaId};
+use raftarium_sim::goal::{Check, check_name};
+use raftarium_sim::scenario::{ScenarioError, TimedAction, validate_action};
+
 use super::{Lesson, Step};
-use crate::raft::{NUMBER_MAX, ReplicaId};
-use crate::sim::goal::{Check, check_name};
-use crate::sim::scenario::{ScenarioError, TimedAction, validate_action};
 
 /// The most points that one task can be worth.
 const POINTS_MAX: u32 = 1_000;

@@ -3,17 +3,17 @@
 //! A lesson names only the message. The [rules] that every replica runs give the correct answer, so a lesson can't
 //! teach something that the protocol does not do.
 
-use serde::{Deserialize, Serialize};
-
-use super::Lesson;
-use crate::raft::flaw::{Flaw, Flaws};
-use crate::raft::{
+use raftarium_raft::flaw::{Flaw, Flaws};
+use raftarium_raft::{
     Body, CommitDecision, LogIndex, MatchDecision, Position, Replica, ReplicaId, Term,
     VoteDecision, VotePurpose, rules,
 };
-use crate::sim::scenario::ScenarioError;
-use crate::sim::view::{BodyView, Endpoint};
-use crate::sim::{SeekRequest, SeekTo, Timeline, World};
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::view::{BodyView, Endpoint};
+use raftarium_sim::{SeekRequest, SeekTo, Timeline, World};
+use serde::{Deserialize, Serialize};
+
+use super::Lesson;
 
 /// Names the newest message that is in flight from one replica to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,7 +30,6 @@ pub struct Incoming {
 /// The facts that a replica has when a message arrives, and its decision by the rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-#[doc(hidden)]
 pub struct Ruling {
     /// The message.
     pub incoming: Incoming,
@@ -51,7 +50,6 @@ pub struct Ruling {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-#[doc(hidden)]
 pub enum RuleCase {
     /// A candidate asks for the receiver's vote.
     Vote {
@@ -94,7 +92,6 @@ impl Lesson {
     ///
     /// # Errors
     /// If a step with `decide` is never reached, or its message is not in flight or leaves nothing to decide.
-    #[doc(hidden)]
     pub fn rulings(&self) -> Result<Vec<Option<Ruling>>, ScenarioError> {
         let run = self.recording();
         let mut timeline = Timeline::follow(run)

@@ -4,9 +4,10 @@
 //! may have handed out one edition, and grade with the other. In all other exercises the setting must match, because
 //! it can make a task easier.
 
+use raftarium_sim::scenario::{Scenario, Shipped};
+
 use super::Lesson;
 use super::exercise::is_same_world;
-use crate::sim::scenario::{Scenario, Shipped};
 
 /// The titles of the exercises in `www/src/features/grading/ready` that have both editions.
 const READY: [&str; 8] = [

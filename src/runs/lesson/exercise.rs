@@ -1,11 +1,12 @@
 //! Exercises: lessons that a teacher hands out, as a file or a link, and what students hand in.
 
+use raftarium_raft::NUMBER_MAX;
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Rules, Scenario, ScenarioError, Story};
+
 use super::Lesson;
 use super::editions::is_world_of;
 use crate::link::{self, LeftOut, Shared, SharedView};
-use crate::raft::NUMBER_MAX;
-use crate::sim::Recording;
-use crate::sim::scenario::{Rules, Scenario, ScenarioError, Story};
 
 /// True if the text looks like a link to an exercise, either a whole address or only its fragment.
 pub fn is_exercise(text: &str) -> bool {
@@ -78,7 +79,6 @@ impl Lesson {
     /// Returns a link to the lesson, including any solutions. The caller supplies the serializer: `json` gets
     /// the lesson and a link to its run, and must write that link in place of the recording. This lets the page
     /// use the browser's serializer, because serde's code is large.
-    #[doc(hidden)]
     pub fn link_by(
         &self,
         json: impl FnOnce(&Self, &str) -> String,

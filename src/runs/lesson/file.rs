@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Rules, ScenarioError, from_json_of_size};
 use serde::Deserialize;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Deserializer, Error, MapAccess, Visitor};
@@ -9,8 +11,6 @@ use serde::de::{Deserializer, Error, MapAccess, Visitor};
 use super::exercise::line;
 use super::{Lesson, Step};
 use crate::link;
-use crate::sim::Recording;
-use crate::sim::scenario::{Rules, ScenarioError, from_json_of_size};
 
 /// The fields of a [`Lesson`], before its own `rules` have joined those of its scenario.
 #[derive(Deserialize)]

@@ -2,11 +2,10 @@
 //!
 //! The page asks this module when to pause for the next move, and whether a harm needs the scenario's flaw.
 
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::{Goal, Recording, Timeline, TimelineError, World};
 use serde::{Deserialize, Serialize};
-
-use crate::sim::action::Action;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::{Goal, Recording, Timeline, TimelineError, World};
 
 /// The limit of the look-ahead, in virtual time. The page is blocked while the copy runs.
 const AHEAD_US_MAX: u64 = 10_000_000;

@@ -1,11 +1,12 @@
 //! Grades one student's code, which is the link to the run that the student hands in.
 
+use raftarium_sim::Intervention;
+use raftarium_sim::scenario::ScenarioError;
+
 use super::{Lesson, Replayer};
-use crate::sim::Intervention;
-use crate::sim::scenario::ScenarioError;
 
 /// The reason why a task does not count although its goal was reached.
-pub(crate) const BY_ITSELF: &str = "this cluster reaches the goal without any action";
+pub const BY_ITSELF: &str = "this cluster reaches the goal without any action";
 
 /// The result of grading the code (a link to a run) that a student handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 //! The code for a single task is the link to the student's run. An exercise with several tasks is a *sheet*:
 //! its code is the link to a run with one branch for each solved task, named “Task 1”, “Task 2” and so on.
 
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::{FORMAT, Moment, RecordedBranch, Recording, ShownMoment};
+
 use super::exercise::{is_same_world, line, run_link};
 use crate::link;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::{FORMAT, Moment, RecordedBranch, Recording, ShownMoment};
 
 /// Joins the codes of single tasks into the one code of a sheet. `codes` has an entry for each
 /// [graded task](super::Lesson::graded_tasks): the result of [`hand_in`](super::hand_in), or `None` if it is not solved.
@@ -62,7 +63,7 @@ fn branch_name(number: usize) -> String {
 
 /// Returns the run that a hand-in code offers for task `number`, counted from 0. A code with one branch per
 /// task gives that task's branch, or `None` if it is missing. Any other code gives its shown branch.
-pub(crate) fn run_of_task(code: &Recording, number: usize) -> Option<Recording> {
+pub fn run_of_task(code: &Recording, number: usize) -> Option<Recording> {
     // A solution's branch forks at the very start. A branch that a user happened to name “Task …” forks
     // later.
     let is_solution = |branch: &RecordedBranch| {

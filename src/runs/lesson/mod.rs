@@ -3,7 +3,7 @@
 //! A lesson is a hand-written file. Every shipped scenario is a lesson too, whose steps come from its narration.
 //!
 //! ```
-//! use raftarium::lesson::Lesson;
+//! use raftarium_runs::lesson::Lesson;
 //!
 //! let lesson = Lesson::from_json(
 //!     r#"{
@@ -18,7 +18,7 @@
 //!     }"#,
 //! )?;
 //! assert_eq!(lesson.steps.len(), 2);
-//! # Ok::<(), raftarium::sim::scenario::ScenarioError>(())
+//! # Ok::<(), raftarium_sim::scenario::ScenarioError>(())
 //! ```
 //!
 //! Reading a lesson as a [document](crate::document::Document) gives the recording in it.
@@ -28,7 +28,6 @@ mod decide;
 mod editions;
 mod exercise;
 mod file;
-#[doc(hidden)]
 pub mod foresight;
 mod grade;
 mod joined;
@@ -37,23 +36,20 @@ mod replay;
 mod shipped;
 mod subject;
 
-pub use self::decide::{Incoming, RuleCase, Ruling};
-pub use self::exercise::{hand_in, is_exercise, seed_of_number};
-pub use self::grade::{Graded, Solved, grade};
-pub use self::joined::join_codes;
-pub use self::replay::{Replayed, Replayer, TaskResult};
-pub use self::subject::Subject;
-
-pub(crate) use self::grade::BY_ITSELF;
-pub(crate) use self::joined::run_of_task;
-
+use raftarium_raft::ReplicaId;
+use raftarium_sim::goal::is_called;
+use raftarium_sim::scenario::action::Action;
+use raftarium_sim::scenario::{Scenario, Story, StoryEvent, StoryStep, TimedAction};
+use raftarium_sim::{Goal, Recording};
 use serde::{Deserialize, Serialize};
 
-use crate::raft::ReplicaId;
-use crate::sim::goal::is_called;
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::{Scenario, Story, StoryEvent, StoryStep, TimedAction};
-use crate::sim::{Goal, Recording};
+pub(crate) use self::decide::Incoming;
+pub use self::decide::{RuleCase, Ruling};
+pub use self::exercise::{hand_in, is_exercise, seed_of_number};
+pub use self::grade::{BY_ITSELF, Graded, Solved, grade};
+pub use self::joined::{join_codes, run_of_task};
+pub use self::replay::{Replayed, Replayer, TaskResult};
+pub use self::subject::Subject;
 
 /// A run, with the steps that explain it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

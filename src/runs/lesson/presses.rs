@@ -1,11 +1,12 @@
 //! Decides which of a student's actions count. A Put or a Get never does, whatever its press has recorded.
 
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Workload;
+use raftarium_sim::view::Endpoint;
+use raftarium_sim::{Intervention, SeekTo, Timeline, World};
+
 use super::replay::seek;
-use crate::kv::{ClientId, Operation};
-use crate::sim::action::Action;
-use crate::sim::scenario::Workload;
-use crate::sim::view::Endpoint;
-use crate::sim::{Intervention, SeekTo, Timeline, World};
 
 /// The client of the page's user.
 const PERSON: ClientId = ClientId(1);

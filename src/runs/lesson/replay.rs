@@ -3,6 +3,9 @@
 //! Every task starts from the run as the exercise describes it, whatever the student did in other tasks.
 
 use raftarium_input::plain::counted;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::{Intervention, Moment, Recording, ReplayError, SeekRequest, SeekTo, Timeline};
+use raftarium_text::seconds;
 
 use super::editions::is_world_of;
 use super::exercise::{is_exercise, line};
@@ -10,9 +13,6 @@ use super::joined::run_of_task;
 use super::presses::counted_actions;
 use super::{Lesson, Solved, Step, Task};
 use crate::link;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::{Intervention, Moment, Recording, ReplayError, SeekRequest, SeekTo, Timeline};
-use crate::text::seconds;
 
 /// The maximum number of events that are replayed for one task.
 const EVENTS_MAX: u64 = 2_000_000;

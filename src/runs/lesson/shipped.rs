@@ -4,10 +4,11 @@
 //! the fields of a [step](Step) except those that the narration already has. `tests/worlds/lessons` checks that
 //! each step's text is true.
 
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{ScenarioError, Shipped, from_json_of_size};
+
 use super::{Lesson, Step, is_exercise};
 use crate::link;
-use crate::sim::Recording;
-use crate::sim::scenario::{ScenarioError, Shipped, from_json_of_size};
 
 /// The files of the folder `stories`.
 static DETAILS: &[(&str, &str)] = {

@@ -1,10 +1,9 @@
 //! The things that a lesson step's text is about. The page highlights them in its picture of the cluster, and
 //! dims the rest.
 
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_sim::scenario::Party;
 use serde::{Deserialize, Serialize};
-
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::scenario::Party;
 
 /// A part of the picture of the cluster that a lesson step can highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

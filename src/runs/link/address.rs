@@ -25,7 +25,8 @@ pub fn pack(bytes: &[u8]) -> String {
     pack_as(RUN, bytes)
 }
 
-pub(crate) fn pack_as(prefix: &str, bytes: &[u8]) -> String {
+/// Compresses bytes into a fragment that begins with `prefix`.
+pub fn pack_as(prefix: &str, bytes: &[u8]) -> String {
     let deflated = compress_to_vec(bytes, DEFLATE_LEVEL);
     let data = Base64UrlUnpadded::encode_string(&deflated);
     format!("{prefix}{VERSION}.{data}.{}", check(&deflated))
@@ -44,7 +45,11 @@ pub fn unpack(text: &str) -> Result<Vec<u8>, LinkError> {
     unpack_as(RUN, text)
 }
 
-pub(crate) fn unpack_as(prefix: &str, text: &str) -> Result<Vec<u8>, LinkError> {
+/// Returns the bytes of a fragment that [`pack_as`] made with this prefix.
+///
+/// # Errors
+/// If the text is no such link, or is damaged or too long.
+pub fn unpack_as(prefix: &str, text: &str) -> Result<Vec<u8>, LinkError> {
     let characters = text.len();
     if characters > CHARACTERS_MAX {
         return Err(LinkError::TooLong { characters });

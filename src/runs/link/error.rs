@@ -1,11 +1,11 @@
 //! Errors in links, with messages for the user who opened the link.
 
 use raftarium_sentence::{Text, display_in_english, sentence};
+use raftarium_sim::ReplayError;
+use raftarium_sim::scenario::ScenarioError;
 
 use super::limits::{CHARACTERS_MAX, VERSION};
 use super::wire::bytes::WireError;
-use crate::sim::ReplayError;
-use crate::sim::scenario::ScenarioError;
 
 include!(concat!(env!("OUT_DIR"), "/links.rs"));
 

@@ -1,10 +1,11 @@
 //! Converts between a recording and its branches in the form that a link stores.
 
+use raftarium_sim::{FORMAT, Intervention, Moment, RecordedBranch, Recording, ShownMoment};
+
 use super::error::LinkError;
 use super::wire::bytes::WireError;
 use super::wire::column::Column;
 use super::wire::shared::{Digests, Line};
-use crate::sim::{FORMAT, Intervention, Moment, RecordedBranch, Recording, ShownMoment};
 
 /// The number of bits that a link stores of the world's digest after each intervention.
 const DIGEST_BITS: u32 = 8;

@@ -2,9 +2,9 @@
 //! address.
 //!
 //! ```
-//! use raftarium::link::{self, Shared, SharedView};
-//! use raftarium::sim::Recording;
-//! use raftarium::sim::scenario::Shipped;
+//! use raftarium_runs::link::{self, Shared, SharedView};
+//! use raftarium_sim::Recording;
+//! use raftarium_sim::scenario::Shipped;
 //!
 //! let scenario = Shipped::by_name("bridge").expect("it ships").scenario();
 //! let shared = Shared {
@@ -18,7 +18,7 @@
 //! let opened = link::open(&format!("https://example.org/#{fragment}"))?;
 //! assert_eq!(opened.recording, shared.recording);
 //! assert_eq!(opened.shipped.as_deref(), Some("bridge"));
-//! # Ok::<(), raftarium::link::LinkError>(())
+//! # Ok::<(), raftarium_runs::link::LinkError>(())
 //! ```
 //!
 //! # Compatibility
@@ -55,25 +55,24 @@ mod lines;
 mod view;
 mod wire;
 
+pub(crate) use raftarium_input::link::{EXERCISE, is_link_of};
+use raftarium_input::plain::echo;
+use raftarium_raft::NUMBER_MAX;
+use raftarium_sim::scenario::{
+    Rule, RuleName, Scenario, ScenarioError, from_json_of_size, validate_action,
+};
+use raftarium_sim::{
+    FIRST_EXACT_BEHAVIOUR, Intervention, Recording, ReplayError, migrated_behaviour,
+};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use raftarium_input::link::{EXERCISE, is_link_of};
-
-pub use self::address::{is_link, pack, unpack};
-pub(crate) use self::address::{pack_as, unpack_as};
+pub use self::address::{is_link, pack, pack_as, unpack, unpack_as};
 pub use self::error::LinkError;
-pub(crate) use self::limits::WHOLE_MAX;
-pub use self::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};
-
+pub use self::limits::WHOLE_MAX;
+pub use self::view::{SharedSubject, SharedView, Span};
 use self::wire::bytes::{ITEMS_MAX, Reader, Reading};
 use self::wire::origin::{Origin, Shipped};
 use self::wire::shared::{NamedRule, Said};
-use crate::raft::NUMBER_MAX;
-use crate::sim::scenario::{
-    Rule, RuleName, Scenario, ScenarioError, from_json_of_size, validate_action,
-};
-use crate::sim::{FIRST_EXACT_BEHAVIOUR, Intervention, Recording, ReplayError, migrated_behaviour};
-use raftarium_input::plain::echo;
 
 /// The contents of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,11 +1,14 @@
 //! Tests that pin the numbers of the link format.
 
-#[path = "../../tests/support/pins.rs"]
+#[path = "../../../tests/support/pins.rs"]
 mod pins;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{self, Scenario, Story, demonstrations, shipped};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use xxhash_rust::xxh64::xxh64;
@@ -13,14 +16,11 @@ use xxhash_rust::xxh64::xxh64;
 use super::wire::bytes::{Stopped, Wire, Writer};
 use super::wire::usual::Usual;
 use super::*;
-use crate::flaw::Flaw;
-use crate::sim::action::Action;
-use crate::sim::scenario::{self, Scenario, Story, demonstrations, shipped};
 
 /// The pinned bytes of every action, and of scenarios and views in which no field has its usual value. Each
 /// line has a kind, the bytes and their JSON. Never change a line. Add new lines with `=` for the bytes, and
 /// `UPDATE_PINS=1 cargo test --lib link` fills them in.
-const BYTES: &str = include_str!("../../tests/commands_and_files/links/v1/bytes.txt");
+const BYTES: &str = include_str!("../../../tests/commands_and_files/links/v1/bytes.txt");
 
 fn written<T: Wire>(value: &T) -> Vec<u8> {
     let mut out = Writer::default();
@@ -67,7 +67,7 @@ fn every_shipped_scenario_has_its_digest() {
         let digest = digest(file.scenario());
         writeln!(digests, "{} {digest:08x}", file.name).expect("it is a string");
     }
-    pins::assert_pinned("src/link/digests.txt", &digests);
+    pins::assert_pinned("src/runs/link/digests.txt", &digests);
 }
 
 /// Checks that the digest of each older edition of a shipped scenario matches the edition's

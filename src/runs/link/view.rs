@@ -1,11 +1,10 @@
 //! The state of the page's view, which has no effect on the world.
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{LogIndex, NUMBER_MAX, ReplicaId};
+use raftarium_sim::action::MessageId;
+use raftarium_sim::scenario::ScenarioError;
 use serde::{Deserialize, Serialize};
-
-use crate::kv::ClientId;
-use crate::raft::{LogIndex, NUMBER_MAX, ReplicaId};
-use crate::sim::action::MessageId;
-use crate::sim::scenario::ScenarioError;
 
 /// The part of the page's view that a link preserves.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

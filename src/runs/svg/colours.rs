@@ -73,7 +73,7 @@ impl Colours {
     }
 
     /// Iterates over the colours that differ between light and dark, with their names.
-    pub(crate) fn themed(&mut self) -> impl Iterator<Item = (String, &mut String)> {
+    pub fn themed(&mut self) -> impl Iterator<Item = (String, &mut String)> {
         let named = [
             ("ground", &mut self.ground),
             ("panel", &mut self.panel),
@@ -93,7 +93,8 @@ impl Colours {
             .chain(edges)
     }
 
-    pub(crate) fn term(&self, term: u64) -> &TermColours {
+    /// Returns a term's colours, which repeat in higher terms.
+    pub fn term(&self, term: u64) -> &TermColours {
         &self.terms[usize::try_from(term.saturating_sub(1)).unwrap_or(0) % self.terms.len()]
     }
 }

@@ -3,32 +3,39 @@
 use super::typeset::Font;
 use super::{Colours, Svg, times};
 
-pub(crate) const CELL_HEIGHT: i32 = 30;
-pub(crate) const CELL_PADDING: i32 = 6;
-pub(crate) const TERM_FONT: Font = Font::of(12).bold();
+/// The usual height of a cell.
+pub const CELL_HEIGHT: i32 = 30;
+/// The usual room beside a cell's widest text.
+pub const CELL_PADDING: i32 = 6;
+/// The usual font of an entry's term.
+pub const TERM_FONT: Font = Font::of(12).bold();
 /// The side of a cell in a legend.
-pub(crate) const SWATCH: i32 = 14;
+pub const SWATCH: i32 = 14;
 
 /// The type and the spacing of cells. Baselines count from a cell's top.
 #[derive(Clone, Copy)]
-pub(crate) struct CellSizes {
-    pub(crate) height: i32,
+pub struct CellSizes {
+    /// The height of a cell.
+    pub height: i32,
     /// The room between neighbours.
-    pub(crate) gap: i32,
+    pub gap: i32,
     /// The room beside a cell's widest text, on both sides together.
-    pub(crate) padding: i32,
-    pub(crate) term_font: Font,
+    pub padding: i32,
+    /// The font of an entry's term.
+    pub term_font: Font,
     /// The font of commands and other labels.
-    pub(crate) label_font: Font,
+    pub label_font: Font,
     /// The baseline of a term without a command.
-    pub(crate) lone_term_baseline: i32,
-    pub(crate) term_baseline: i32,
-    pub(crate) command_baseline: i32,
+    pub lone_term_baseline: i32,
+    /// The baseline of a term above a command.
+    pub term_baseline: i32,
+    /// The baseline of a command.
+    pub command_baseline: i32,
 }
 
 impl CellSizes {
     /// The sizes for a picture amid text.
-    pub(crate) const READING: Self = Self {
+    pub const READING: Self = Self {
         height: CELL_HEIGHT,
         gap: 3,
         padding: CELL_PADDING,
@@ -42,10 +49,14 @@ impl CellSizes {
 
 /// The look of an entry. All looks differ in grey too.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum CellStyle {
+pub enum CellStyle {
+    /// Filled with the term's colour.
     Solid,
+    /// With a dashed outline.
     Dashed,
+    /// In faint colours.
     Pale,
+    /// With a line through it.
     StruckOut,
     /// Grey, with square corners. Neighbours join to form one block.
     Snapshot,
@@ -53,27 +64,33 @@ pub(crate) enum CellStyle {
 
 /// The columns in which all logs of a picture are drawn.
 #[derive(Clone, Copy)]
-pub(crate) struct LogPainter<'a> {
-    pub(crate) colours: &'a Colours,
-    pub(crate) sizes: &'a CellSizes,
-    pub(crate) left: i32,
-    pub(crate) cell_width: i32,
+pub struct LogPainter<'a> {
+    /// The colours of the picture.
+    pub colours: &'a Colours,
+    /// The sizes of a cell and its texts.
+    pub sizes: &'a CellSizes,
+    /// The left edge of the first column.
+    pub left: i32,
+    /// The width of each cell.
+    pub cell_width: i32,
 }
 
 impl LogPainter<'_> {
-    pub(crate) fn left_of(&self, column: usize) -> i32 {
+    /// Returns the left edge of a column.
+    pub fn left_of(&self, column: usize) -> i32 {
         self.left + times(column, self.cell_width + self.sizes.gap)
     }
 
     /// Writes an index or another remark in the middle of a column.
-    pub(crate) fn label(&self, svg: &mut Svg, column: usize, y: i32, words: &str) {
+    pub fn label(&self, svg: &mut Svg, column: usize, y: i32, words: &str) {
         let middle = self.left_of(column) + self.cell_width / 2;
         svg.text(middle, y, self.sizes.label_font, words)
             .centred()
             .fill(&self.colours.muted);
     }
 
-    pub(crate) fn entry(
+    /// Draws an entry's cell.
+    pub fn entry(
         &self,
         svg: &mut Svg,
         column: usize,
@@ -116,7 +133,7 @@ impl LogPainter<'_> {
     }
 
     /// Marks the place of an entry as wrong, also if the log has no entry there.
-    pub(crate) fn alarm(&self, svg: &mut Svg, column: usize, top: i32) {
+    pub fn alarm(&self, svg: &mut Svg, column: usize, top: i32) {
         svg.rect(
             self.left_of(column) - 1,
             top - 1,
@@ -129,7 +146,7 @@ impl LogPainter<'_> {
     }
 
     /// Draws an empty square cell in the first column, for a legend.
-    pub(crate) fn swatch(&self, svg: &mut Svg, top: i32, style: CellStyle) {
+    pub fn swatch(&self, svg: &mut Svg, top: i32, style: CellStyle) {
         self.cell(svg, self.left, top, self.cell_width, 1, style);
     }
 
@@ -156,7 +173,7 @@ impl LogPainter<'_> {
 }
 
 /// Draws a small empty cell for a table's legend.
-pub(crate) fn swatch(svg: &mut Svg, colours: &Colours, left: i32, top: i32, style: CellStyle) {
+pub fn swatch(svg: &mut Svg, colours: &Colours, left: i32, top: i32, style: CellStyle) {
     let painter = LogPainter {
         colours,
         sizes: &CellSizes::READING,

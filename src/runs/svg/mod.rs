@@ -4,17 +4,15 @@
 //! of pictures can share a page, and a strict content security policy allows it.
 
 mod colours;
-pub(crate) mod log;
-pub(crate) mod scripts;
-pub(crate) mod typeset;
+pub mod log;
+pub mod scripts;
+pub mod typeset;
 
 use std::fmt::{Display, Write as _};
 
+pub use colours::Colours;
 use raftarium_sentence::Text;
-
-pub use colours::{Colours, TermColours};
-
-use crate::text::printable::one_line;
+use raftarium_text::printable::one_line;
 use typeset::Font;
 
 /// Puts a text into the reader's language, as [`Text::english`] does for English.
@@ -22,11 +20,11 @@ pub type Translate<'a> = &'a dyn Fn(&Text) -> String;
 
 /// A sequence of elements. All text and all values of attributes are escaped.
 #[derive(Default)]
-pub(crate) struct Svg(String);
+pub struct Svg(String);
 
 impl Svg {
     /// Begins an element, which ends when the result is dropped.
-    pub(crate) fn element(&mut self, name: &'static str) -> Element<'_> {
+    pub fn element(&mut self, name: &'static str) -> Element<'_> {
         self.0.extend(["<", name]);
         Element {
             markup: &mut self.0,
@@ -36,12 +34,12 @@ impl Svg {
     }
 
     /// Begins the outermost element of a file.
-    pub(crate) fn root(&mut self, width: impl Display, height: impl Display) -> Element<'_> {
+    pub fn root(&mut self, width: impl Display, height: impl Display) -> Element<'_> {
         self.scaled_root([&width, &height], [&width, &height])
     }
 
     /// Begins a file whose contents are `drawn` at one width and height, and `shown` at another.
-    pub(crate) fn scaled_root(
+    pub fn scaled_root(
         &mut self,
         drawn: [&dyn Display; 2],
         shown: [&dyn Display; 2],
@@ -57,42 +55,41 @@ impl Svg {
             .set("role", "img")
     }
 
-    pub(crate) fn group(&mut self, content: Self) -> Element<'_> {
+    /// Adds a group that holds `content`.
+    pub fn group(&mut self, content: Self) -> Element<'_> {
         self.element("g").containing(content)
     }
 
-    pub(crate) fn rect<N: Display>(&mut self, x: N, y: N, width: N, height: N) -> Element<'_> {
+    /// Adds a rectangle, by its top left corner and its size.
+    pub fn rect<N: Display>(&mut self, x: N, y: N, width: N, height: N) -> Element<'_> {
         let corner = self.element("rect").set("x", x).set("y", y);
         corner.set("width", width).set("height", height)
     }
 
-    pub(crate) fn circle<N: Display>(&mut self, x: N, y: N, radius: N) -> Element<'_> {
+    /// Adds a circle, by its centre and its radius.
+    pub fn circle<N: Display>(&mut self, x: N, y: N, radius: N) -> Element<'_> {
         let centre = self.element("circle").set("cx", x).set("cy", y);
         centre.set("r", radius)
     }
 
-    pub(crate) fn line<N: Display>(&mut self, from: (N, N), to: (N, N)) -> Element<'_> {
+    /// Adds a straight line between two points.
+    pub fn line<N: Display>(&mut self, from: (N, N), to: (N, N)) -> Element<'_> {
         let start = self.element("line").set("x1", from.0).set("y1", from.1);
         start.set("x2", to.0).set("y2", to.1)
     }
 
     /// Draws a filled path.
-    pub(crate) fn shape(&mut self, path: impl Display, colour: &str) -> Element<'_> {
+    pub fn shape(&mut self, path: impl Display, colour: &str) -> Element<'_> {
         self.element("path").set("d", path).fill(colour)
     }
 
     /// Draws the line of a path.
-    pub(crate) fn path(
-        &mut self,
-        path: impl Display,
-        colour: &str,
-        width: impl Display,
-    ) -> Element<'_> {
+    pub fn path(&mut self, path: impl Display, colour: &str, width: impl Display) -> Element<'_> {
         self.shape(path, "none").stroke(colour, width)
     }
 
     /// Writes one line of text, whose baseline is `y`.
-    pub(crate) fn text<N: Display>(&mut self, x: N, y: N, font: Font, words: &str) -> Element<'_> {
+    pub fn text<N: Display>(&mut self, x: N, y: N, font: Font, words: &str) -> Element<'_> {
         let mut content = Self::default();
         content.characters(words);
         let start = self.element("text").set("x", x).set("y", y);
@@ -102,17 +99,19 @@ impl Svg {
             .containing(content)
     }
 
-    pub(crate) fn characters(&mut self, words: &str) {
+    /// Adds text, and escapes it.
+    pub fn characters(&mut self, words: &str) {
         self.0 += &scripts::with_isolated_data(&escaped(words));
     }
 
     /// Returns the contents of a line of text, in Unicode's right-to-left embedding. Unlike the attribute `direction`,
     /// this also works in viewers that are no browsers.
-    pub(crate) fn right_to_left(self) -> Self {
+    pub fn right_to_left(self) -> Self {
         Self(format!("&#x202b;{}&#x202c;", self.0))
     }
 
-    pub(crate) fn append(&mut self, other: Self) {
+    /// Adds the markup of `other` after this one.
+    pub fn append(&mut self, other: Self) {
         if self.0.is_empty() {
             *self = other;
         } else {
@@ -120,29 +119,33 @@ impl Svg {
         }
     }
 
-    pub(crate) fn into_markup(self) -> String {
+    /// Returns the markup, for use inside a page.
+    pub fn into_markup(self) -> String {
         self.0
     }
 
-    pub(crate) fn into_file(self) -> String {
+    /// Returns the markup as the text of a file.
+    pub fn into_file(self) -> String {
         self.0 + "\n"
     }
 }
 
 /// An element that is being written.
-pub(crate) struct Element<'a> {
+pub struct Element<'a> {
     markup: &'a mut String,
     name: &'static str,
     content: Svg,
 }
 
 impl Element<'_> {
-    pub(crate) fn set(mut self, name: &str, value: impl Display) -> Self {
+    /// Sets an attribute.
+    pub fn set(mut self, name: &str, value: impl Display) -> Self {
         self.attribute(name, &value);
         self
     }
 
-    pub(crate) fn set_if(self, condition: bool, name: &str, value: impl Display) -> Self {
+    /// Sets an attribute if the condition holds.
+    pub fn set_if(self, condition: bool, name: &str, value: impl Display) -> Self {
         if condition {
             self.set(name, value)
         } else {
@@ -150,40 +153,45 @@ impl Element<'_> {
         }
     }
 
-    pub(crate) fn fill(self, colour: &str) -> Self {
+    /// Sets the colour of the inside.
+    pub fn fill(self, colour: &str) -> Self {
         self.set("fill", colour)
     }
 
-    pub(crate) fn stroke(self, colour: &str, width: impl Display) -> Self {
+    /// Sets the colour and the width of the outline.
+    pub fn stroke(self, colour: &str, width: impl Display) -> Self {
         self.set("stroke", colour).set("stroke-width", width)
     }
 
     /// Gives the line a pattern such as `4 3`. An empty pattern leaves it solid.
-    pub(crate) fn dashed(self, pattern: &str) -> Self {
+    pub fn dashed(self, pattern: &str) -> Self {
         self.set_if(!pattern.is_empty(), "stroke-dasharray", pattern)
     }
 
-    pub(crate) fn centred(self) -> Self {
+    /// Centres a text on its position.
+    pub fn centred(self) -> Self {
         self.set("text-anchor", "middle")
     }
 
-    pub(crate) fn at(self, x: i32, y: i32) -> Self {
+    /// Moves the origin of the element to this point.
+    pub fn at(self, x: i32, y: i32) -> Self {
         self.set("transform", format_args!("translate({x} {y})"))
     }
 
     /// Names the language, without which a viewer may draw Chinese with Japanese glyphs. EPUB 3.2 allows only
     /// `xml:lang` in SVG, and no `lang`.
-    pub(crate) fn in_language(self, code: &str) -> Self {
+    pub fn in_language(self, code: &str) -> Self {
         self.set("xml:lang", code).set("direction", "ltr")
     }
 
     /// Adds the text of a tooltip, which is also the name for screen readers.
-    pub(crate) fn titled(mut self, title: &str) -> Self {
+    pub fn titled(mut self, title: &str) -> Self {
         self.content.element("title").content.characters(title);
         self
     }
 
-    pub(crate) fn containing(mut self, content: Svg) -> Self {
+    /// Adds markup inside the element.
+    pub fn containing(mut self, content: Svg) -> Self {
         self.content.append(content);
         self
     }
@@ -204,17 +212,17 @@ impl Drop for Element<'_> {
 }
 
 /// Returns the room that this many items of this length take.
-pub(crate) fn times(count: usize, length: i32) -> i32 {
+pub fn times(count: usize, length: i32) -> i32 {
     i32::try_from(count).map_or(i32::MAX, |count| count.saturating_mul(length))
 }
 
 /// Returns the number of items of this length that fit into the room.
-pub(crate) fn fitting(room: i32, length: i32) -> usize {
+pub fn fitting(room: i32, length: i32) -> usize {
     usize::try_from(room / length).unwrap_or(0)
 }
 
 /// Returns the length of each of this many items that share the room. A count of 0 is treated as 1.
-pub(crate) fn share(room: i32, count: usize) -> i32 {
+pub fn share(room: i32, count: usize) -> i32 {
     room / i32::try_from(count.max(1)).unwrap_or(i32::MAX)
 }
 

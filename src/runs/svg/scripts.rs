@@ -2,13 +2,13 @@
 //!
 //! These rules are a small part of Unicode's (UAX #9, #14 and #29), because every reader would download a library's tables.
 
-use crate::sim::view::datum::runs_from_the_right;
+use raftarium_sim::view::datum::runs_from_the_right;
 
 /// True if a text is written in Hebrew or Arabic script, apart from its names and technical terms.
 ///
 /// The first letter cannot decide, because captions often begin with a name such as `S1`. So the words are counted,
 /// except those with capitals, digits or symbols.
-pub(crate) fn is_right_to_left(text: &str) -> bool {
+pub fn is_right_to_left(text: &str) -> bool {
     let mut right_to_left = 0;
     let mut left_to_right = 0;
     for word in text.split(' ') {
@@ -50,7 +50,7 @@ fn is_ordinary_word(word: &str) -> bool {
 }
 
 /// True if a line may end between two characters: before a space, or within a script that has no spaces.
-pub(crate) fn may_break(before: char, after: char) -> bool {
+pub fn may_break(before: char, after: char) -> bool {
     const ZERO_WIDTH_SPACE: char = '\u{200b}';
     // Finding Thai words takes a dictionary, but a leading vowel at least begins a syllable.
     let is_boundary = is_chinese_or_japanese(before)

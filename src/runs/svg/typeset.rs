@@ -10,24 +10,28 @@ use super::scripts::{belong_together, is_combining, may_break};
 pub(crate) const FAMILY: &str =
     "system-ui, Arial, DejaVu Sans, Liberation Sans, Noto Sans, sans-serif";
 
+/// The size and weight of a text.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Font {
-    pub(crate) size: i32,
+pub struct Font {
+    /// The size, in pixels.
+    pub size: i32,
     pub(crate) is_bold: bool,
 }
 
 impl Font {
     /// The smallest text of any picture, which is 8.25 pt.
-    pub(crate) const SMALL: Self = Self::of(11);
+    pub const SMALL: Self = Self::of(11);
 
-    pub(crate) const fn of(size: i32) -> Self {
+    /// Returns the regular font of this size.
+    pub const fn of(size: i32) -> Self {
         Self {
             size,
             is_bold: false,
         }
     }
 
-    pub(crate) const fn bold(self) -> Self {
+    /// Returns the bold font of the same size.
+    pub const fn bold(self) -> Self {
         Self {
             is_bold: true,
             ..self
@@ -35,7 +39,7 @@ impl Font {
     }
 
     /// Returns the width of a character in hundredths of a pixel.
-    pub(crate) fn advance(self, character: char) -> i32 {
+    pub fn advance(self, character: char) -> i32 {
         let (regular, bold) = match character {
             'i' | 'j' | 'l' | '\'' => (28, 35),
             ' ' | '\u{a0}' | 'I' | 'J' | '.' | ',' | ':' | ';' | '|' | '/' | '\\' => (34, 40),
@@ -55,24 +59,25 @@ impl Font {
         self.size * if self.is_bold { bold } else { regular }
     }
 
-    pub(crate) fn width(self, text: &str) -> i32 {
+    /// Estimates the width of a text, in pixels.
+    pub fn width(self, text: &str) -> i32 {
         let advances = text.chars().map(|character| self.advance(character));
         advances.fold(99, i32::saturating_add) / 100
     }
 
     /// Returns the width of the widest text, or 0 if there is none.
-    pub(crate) fn widest(self, texts: &[String]) -> i32 {
+    pub fn widest(self, texts: &[String]) -> i32 {
         texts.iter().map(|text| self.width(text)).max().unwrap_or(0)
     }
 
     /// Returns the baseline that centres a line on the height `middle`. Capitals are about 3/4 of the size high.
-    pub(crate) fn baseline(self, middle: i32) -> i32 {
+    pub fn baseline(self, middle: i32) -> i32 {
         let capital_height = self.size * 3 / 4;
         middle + (capital_height + 1) / 2
     }
 
     /// Shortens a text that is too wide. The middle goes, because names and commands often differ only at their ends.
-    pub(crate) fn fit(self, text: &str, width: i32) -> String {
+    pub fn fit(self, text: &str, width: i32) -> String {
         if self.width(text) <= width {
             return text.into();
         }
@@ -93,7 +98,8 @@ impl Font {
         }
     }
 
-    pub(crate) fn wrap(self, text: &str, width: i32) -> Vec<String> {
+    /// Breaks a text into lines that fit the width.
+    pub fn wrap(self, text: &str, width: i32) -> Vec<String> {
         let characters: Vec<char> = text.chars().collect();
         let lines = line_ranges(&characters, &|at| self.advance(characters[at]), width);
         lines
@@ -103,7 +109,7 @@ impl Font {
     }
 
     /// Wraps a text into at most two lines, and shortens the second one if necessary.
-    pub(crate) fn two_lines(self, text: &str, width: i32) -> Vec<String> {
+    pub fn two_lines(self, text: &str, width: i32) -> Vec<String> {
         let mut lines = self.wrap(text, width);
         if lines.len() > 2 {
             lines.truncate(1);
@@ -114,11 +120,7 @@ impl Font {
 }
 
 /// Breaks characters into lines. `advance` returns the width of the character at a position, as [`Font::advance`] does.
-pub(crate) fn line_ranges(
-    text: &[char],
-    advance: &dyn Fn(usize) -> i32,
-    width: i32,
-) -> Vec<Range<usize>> {
+pub fn line_ranges(text: &[char], advance: &dyn Fn(usize) -> i32, width: i32) -> Vec<Range<usize>> {
     let (mut lines, mut end) = (Vec::new(), 0);
     while let Some(start) = (end..text.len()).find(|&at| !text[at].is_whitespace()) {
         let mut room = width * 100 - advance(start);

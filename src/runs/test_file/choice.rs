@@ -3,10 +3,10 @@
 use std::fmt;
 use std::ops::RangeInclusive;
 
+use raftarium_sim::scenario::{ReadMode, ReplicationMode, ScenarioError};
 use serde::{Deserialize, Serialize};
 
 use super::settings::{Settings, TICK_MS};
-use crate::sim::scenario::{ReadMode, ReplicationMode, ScenarioError};
 
 /// The user's choice of [`Settings`]. The default needs the fewest messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

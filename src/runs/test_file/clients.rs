@@ -3,16 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::ratio::Ratio;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::ratio::Ratio;
 
 use super::settings::CLIENTS;
 
 /// All clients, with the random streams for their choices.
 #[derive(Clone, Debug)]
-pub(crate) struct Clients {
+pub struct Clients {
     each: Vec<Client>,
     /// The numbers of keys and of values generated so far.
     keys: u32,
@@ -50,11 +50,11 @@ struct Put {
 
 /// Counts of the gets that had no key to read because they were drawn too early, not because a put failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Early {
+pub struct Early {
     /// The number of gets whose client had not sent any put yet.
-    pub(crate) before_any_put: u32,
+    pub before_any_put: u32,
     /// The number of gets whose client had only pending puts, all of which were answered later.
-    pub(crate) while_puts_waited: u32,
+    pub while_puts_waited: u32,
 }
 
 /// The puts of a client under one of its own keys. No two clients put under the same key.
@@ -68,7 +68,7 @@ struct Register {
 
 /// The values that are valid answers to a get.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Expected {
+pub struct Expected {
     /// The values that were possible when the get was sent.
     values: Vec<String>,
     /// The number of puts to the key before the get was sent. The values of later puts are possible too.
@@ -76,16 +76,19 @@ pub(crate) struct Expected {
 }
 
 /// The client whose turn it is, and its operation.
-pub(crate) struct Turn {
-    pub(crate) client: usize,
-    pub(crate) operation: Operation,
+pub struct Turn {
+    /// The client's position among the clients.
+    pub client: usize,
+    /// The operation that the client sends.
+    pub operation: Operation,
     /// True if the operation was to be a get, but became a put because none of the client's puts has
     /// succeeded yet.
-    pub(crate) without_key: bool,
+    pub without_key: bool,
 }
 
 impl Clients {
-    pub(crate) fn new(seed: u64) -> Self {
+    /// Returns clients that have sent nothing yet.
+    pub fn new(seed: u64) -> Self {
         Self {
             each: vec![Client::default(); usize::from(CLIENTS)],
             keys: 0,
@@ -104,7 +107,7 @@ impl Clients {
     /// Draws the client and the operation of the next request. A client knows the keys that it has put
     /// successfully. A get becomes a put if the client knows no key. A put creates a new key with probability
     /// one half, and always if the client knows none.
-    pub(crate) fn turn(&mut self, is_get: bool) -> Turn {
+    pub fn turn(&mut self, is_get: bool) -> Turn {
         let rng = &mut self.requests;
         let place = choose(rng, usize::from(CLIENTS));
         let client = &mut self.each[place];
@@ -143,7 +146,7 @@ impl Clients {
 
     /// Counts the gets that had no key to read only because they came too early. A get counts if its client
     /// had sent no put before it, or if all of the client's earlier puts have been answered by now.
-    pub(crate) fn early(&self) -> Early {
+    pub fn early(&self) -> Early {
         let mut early = Early::default();
         for client in &self.each {
             let answered = client.puts.iter().take_while(|put| put.is_confirmed);
@@ -158,7 +161,7 @@ impl Clients {
 
     /// Returns the replica that a client contacts: the leader that it last heard of if that is alive, or else
     /// a random live replica, if any.
-    pub(crate) fn target(&mut self, client: usize, living: &[ReplicaId]) -> Option<ReplicaId> {
+    pub fn target(&mut self, client: usize, living: &[ReplicaId]) -> Option<ReplicaId> {
         let leader = self.each[client].leader.filter(|it| living.contains(it));
         leader.or_else(|| {
             (!living.is_empty()).then(|| living[choose(&mut self.targets, living.len())])
@@ -167,17 +170,17 @@ impl Clients {
 
     /// The leader that a client has last heard of.
     #[cfg(not(target_family = "wasm"))]
-    pub(crate) fn leader(&self, client: usize) -> Option<ReplicaId> {
+    pub fn leader(&self, client: usize) -> Option<ReplicaId> {
         self.each[client].leader
     }
 
     /// Records the leader that a client has heard of.
-    pub(crate) fn hear(&mut self, client: usize, leader: Option<ReplicaId>) {
+    pub fn hear(&mut self, client: usize, leader: Option<ReplicaId>) {
         self.each[client].leader = leader;
     }
 
     /// Makes all clients forget the leader.
-    pub(crate) fn forget(&mut self) {
+    pub fn forget(&mut self) {
         for client in &mut self.each {
             client.leader = None;
         }
@@ -185,7 +188,7 @@ impl Clients {
 
     /// Returns the valid answers to a get sent now: the last confirmed value, the value of any unconfirmed
     /// put, or a value that is put while the get is pending.
-    pub(crate) fn expected(&self, client: usize, key: &str) -> Expected {
+    pub fn expected(&self, client: usize, key: &str) -> Expected {
         let register = self.each[client].registers.get(key);
         let puts = register.map_or(&[][..], |it| &it.puts);
         let confirmed = register.and_then(|it| it.confirmed);
@@ -202,7 +205,7 @@ impl Clients {
     }
 
     /// True if `value` is a valid answer to the get.
-    pub(crate) fn is_correct(
+    pub fn is_correct(
         &self,
         client: usize,
         key: &str,
@@ -216,7 +219,7 @@ impl Clients {
     }
 
     /// Records that a put has succeeded.
-    pub(crate) fn confirm(&mut self, client: usize, key: &str, value: &str) {
+    pub fn confirm(&mut self, client: usize, key: &str, value: &str) {
         let client = &mut self.each[client];
         let Some(register) = client.registers.get_mut(key) else {
             return;
@@ -234,13 +237,13 @@ impl Clients {
     }
 
     /// Returns the number of keys with at least one successful put.
-    pub(crate) fn stored(&self) -> usize {
+    pub fn stored(&self) -> usize {
         self.each.iter().map(|client| client.known.len()).sum()
     }
 }
 
 /// Returns a random index into a list of `count` items.
-pub(crate) fn choose(rng: &mut Pcg32, count: usize) -> usize {
+pub fn choose(rng: &mut Pcg32, count: usize) -> usize {
     let bound = u32::try_from(count).expect("the lists of a run are short");
     usize::try_from(rng.below(bound)).expect("it is below a usize")
 }

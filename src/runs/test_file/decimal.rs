@@ -3,10 +3,9 @@
 
 use std::fmt;
 
+use raftarium_raft::NUMBER_MAX;
+use raftarium_sim::ratio::Ratio;
 use serde::{Serialize, Serializer};
-
-use crate::raft::NUMBER_MAX;
-use crate::sim::ratio::Ratio;
 
 /// A number that is not negative, to the nearest millionth; below 2^53 millionths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,34 +2,43 @@
 
 use std::collections::VecDeque;
 
+use raftarium_raft::rng::Pcg32;
+
 use super::clients::{Clients, choose};
 use super::file::{EventKind, TestFile};
-use crate::rng::Pcg32;
 
+/// One item of a plan.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Planned {
+pub enum Planned {
+    /// An event of the test file, such as a crash.
     Event(EventKind),
-    Request { is_get: bool },
+    /// A client's request.
+    Request {
+        /// True for a get, and false for a put.
+        is_get: bool,
+    },
 }
 
 /// A request or an event, with its time from the start of the run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Scheduled {
-    pub(crate) at_us: u64,
-    pub(crate) what: Planned,
+pub struct Scheduled {
+    /// The time, in microseconds since the start of the run.
+    pub at_us: u64,
+    /// The item that is due then.
+    pub what: Planned,
 }
 
 /// The requests and events of a run.
-pub(crate) struct Plan {
+pub struct Plan {
     /// The requests and events, earliest first.
-    pub(crate) schedule: VecDeque<Scheduled>,
+    pub schedule: VecDeque<Scheduled>,
     /// The number of requests drawn as gets.
-    pub(crate) gets_drawn: u32,
+    pub gets_drawn: u32,
 }
 
 /// Draws the kinds of the requests, and schedules them with the events. Events after the end of the run are
 /// left out.
-pub(crate) fn plan(file: &TestFile, clients: &mut Clients) -> Plan {
+pub fn plan(file: &TestFile, clients: &mut Clients) -> Plan {
     let events = file.events.iter().filter(|event| file.happens(event));
     let events = events.map(|event| Scheduled {
         at_us: file.event_us(event),
@@ -54,11 +63,7 @@ pub(crate) fn plan(file: &TestFile, clients: &mut Clients) -> Plan {
 
 /// Draws one side of a partition: a majority of all replicas, dead ones included, that contains `with` if
 /// given.
-pub(crate) fn majority<T: Copy + PartialEq>(
-    mut all: Vec<T>,
-    with: Option<T>,
-    rng: &mut Pcg32,
-) -> Vec<T> {
+pub fn majority<T: Copy + PartialEq>(mut all: Vec<T>, with: Option<T>, rng: &mut Pcg32) -> Vec<T> {
     let size = all.len() / 2 + 1;
     all.retain(|&it| Some(it) != with);
     let mut majority = Vec::from_iter(with);

@@ -1,14 +1,14 @@
 //! The settings of the replicas and the world that a test file leaves open.
 
-use serde::{Deserialize, Serialize};
-
-use super::file::TestFile;
-use crate::raft::variant::Variant;
-use crate::sim::ratio::Ratio;
-use crate::sim::scenario::{
+use raftarium_raft::variant::Variant;
+use raftarium_sim::ratio::Ratio;
+use raftarium_sim::scenario::{
     Batch, ClientSettings, DiskSettings, Latency, LinkQuality, Protocol, ReadMode, ReplicationMode,
     RuleName, Rules, Scenario, ScenarioError, Timing, Workload,
 };
+use serde::{Deserialize, Serialize};
+
+use super::file::TestFile;
 
 /// How many clients a test file's requests come from.
 pub const CLIENTS: u16 = 8;

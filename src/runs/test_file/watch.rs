@@ -1,12 +1,13 @@
 //! Converts a test file to a scenario, so that it can be watched.
 
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::{ClientSettings, Scenario, ScenarioError, TimedAction};
+
 use super::clients::Clients;
 use super::file::{EventKind, TestFile};
 use super::plan::{Planned, Scheduled, plan};
 use super::settings::Settings;
-use crate::kv::{ClientId, Operation};
-use crate::sim::action::{Action, Target};
-use crate::sim::scenario::{ClientSettings, Scenario, ScenarioError, TimedAction};
 
 /// The number of the test file's first client. Client 1 is the user of the page.
 const FIRST: u16 = 2;

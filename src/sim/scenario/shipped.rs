@@ -7,7 +7,7 @@
 //!
 //! A link refers to a scenario by name, and must always replay the same run. So when a scenario's world
 //! changes, the older edition is kept in `shipped/editions`, as `NAME.DIGEST.json`. An edition that differs only
-//! in `candidates_catch_up` is a line of `src/link/digests_with_catch_up.txt` instead.
+//! in `candidates_catch_up` is a line of `src/runs/link/digests_with_catch_up.txt` instead.
 
 use std::sync::LazyLock;
 

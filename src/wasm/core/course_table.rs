@@ -6,9 +6,10 @@
     reason = "every error is a `SimulationError`"
 )]
 
-use raftarium::course::{Choice, Progress, Row, Table, TestFile, formats};
-use raftarium::sim::Recording;
-use raftarium::sim::scenario::Scenario;
+use raftarium_course::{Progress, Row, Table, formats};
+use raftarium_runs::test_file::{Choice, TestFile};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::Scenario;
 use raftarium_wasm_bindings::error::{argument, argument_error};
 use raftarium_wasm_bindings::values::{give, json_text, small, take, whole};
 use tsify::Ts;

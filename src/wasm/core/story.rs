@@ -1,15 +1,15 @@
 //! Stories. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
 use js_sys::{Error, Function, Reflect};
-use raftarium::link::LinkError;
-use raftarium::notes::{
+use raftarium_figures::blocks::{
     BlockOptions, Locale, PAPER_WIDTH, controls, legend_before, printed_pictures,
 };
-use raftarium::story::{
+use raftarium_figures::story::{
     self, Bugs, Hidden, Layout, Painter, PictureOptions, ScreenStep, SlideArea, SlidePaging,
     StoryView,
 };
-use raftarium::svg::Colours;
+use raftarium_runs::link::LinkError;
+use raftarium_runs::svg::Colours;
 use raftarium_sentence::Text;
 use serde::Serialize;
 use serde_wasm_bindgen::to_value;

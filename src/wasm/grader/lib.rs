@@ -8,15 +8,15 @@
 #![expect(clippy::missing_errors_doc, reason = "every error is a `GradingError`")]
 
 use js_sys::{Error, JSON, Reflect};
-use raftarium::grading::{self, Grading, GradingReport, ReasonToKeep, ResultsFormat, Sheet};
-use raftarium::lesson::{self, Lesson};
-use raftarium::link;
-use raftarium::sim::scenario::{ScenarioError, from_json_of_size};
+use raftarium_grading::{Grading, GradingReport, ReasonToKeep, ResultsFormat, Sheet};
+use raftarium_runs::lesson::{self, Lesson};
+use raftarium_runs::link;
+use raftarium_sim::scenario::{ScenarioError, from_json_of_size};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 /// The maximum size of the options' JSON, in bytes.
-const OPTIONS_BYTES_MAX: usize = 4 * grading::ANSWERS_BYTES_MAX;
+const OPTIONS_BYTES_MAX: usize = 4 * raftarium_grading::ANSWERS_BYTES_MAX;
 
 /// Makes panics appear as readable messages on the console.
 #[wasm_bindgen(start)]
@@ -50,7 +50,7 @@ impl ClassGrading {
     /// Returns the maximum size in bytes of a file with this name.
     #[wasm_bindgen(js_name = bytesMax)]
     pub fn bytes_max(path: &str) -> usize {
-        grading::bytes_max(path)
+        raftarium_grading::bytes_max(path)
     }
 
     /// Adds a text file or a zip archive. `in_folder` is true if the teacher selected a folder that contains

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
-use raftarium::adapters::{Host, PathKind};
+use raftarium_figures::adapters::{Host, PathKind};
 use wasm_bindgen::prelude::*;
 
 const STANDARD_INPUT: u32 = 0;

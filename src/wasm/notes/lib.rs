@@ -1,6 +1,6 @@
 //! The wasm module with which Node.js checks and draws course notes. No browser loads it.
 //!
-//! It runs [`raftarium::adapters`], as the native program does. `www/src/app/notes/node/` has the JavaScript side.
+//! It runs [`raftarium_figures::adapters`], as the native program does. `www/src/app/notes/node/` has the JavaScript side.
 
 #![cfg(target_family = "wasm")]
 
@@ -15,10 +15,9 @@ use std::ffi::OsString;
 use std::io::{BufWriter, ErrorKind, Write};
 
 use clap::{CommandFactory as _, FromArgMatches as _, Parser};
-use raftarium::adapters::{AdapterError, Host, Verdict, command, markdown_it, pandoc};
-use wasm_bindgen::prelude::*;
-
 use host::NodeHost;
+use raftarium_figures::adapters::{AdapterError, Host, Verdict, command, markdown_it, pandoc};
+use wasm_bindgen::prelude::*;
 
 /// The exit status for a bad file or argument.
 const BAD_INPUT: u8 = 2;
@@ -84,7 +83,7 @@ fn print_help(help: &clap::Error, out: &mut impl Write) -> Result<Verdict, Adapt
     Ok(Verdict::Passed)
 }
 
-/// Returns the same status as `src/cli/mod.rs`, and prints the error if there is one.
+/// Returns the same status as `src/cli/main.rs`, and prints the error if there is one.
 fn exit_status(host: &NodeHost, result: Result<Verdict, AdapterError>) -> u8 {
     match result {
         Ok(Verdict::Passed) => 0,

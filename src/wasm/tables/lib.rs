@@ -3,7 +3,7 @@
 
 #![cfg(target_family = "wasm")]
 
-use raftarium::figure::{Answers, Reading, STEPS_MAX, Table, TableError, words};
+use raftarium_figures::tables::{Answers, Reading, STEPS_MAX, Table, TableError, words};
 use serde::Serialize;
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::*;

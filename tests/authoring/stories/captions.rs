@@ -1,6 +1,6 @@
 //! Tests subscripts and other scripts in captions, and the attributes that typesetters need.
 
-use raftarium::story::Painter;
+use raftarium_figures::story::Painter;
 use raftarium_sentence::Text;
 use roxmltree::Document;
 

@@ -1,6 +1,6 @@
 //! Tests the compact figure for paper, and the division of figures into pages.
 
-use raftarium::story::{Bugs, FigurePart, Painter, PictureOptions, perform};
+use raftarium_figures::story::{Bugs, FigurePart, Painter, PictureOptions, perform};
 use raftarium_sentence::Text;
 use roxmltree::Document;
 

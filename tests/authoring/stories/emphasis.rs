@@ -1,6 +1,6 @@
 //! Tests that a picture makes its point: it rings what the author marks, and leaves out what distracts.
 
-use raftarium::story::{Painter, PictureOptions, StoryView};
+use raftarium_figures::story::{Painter, PictureOptions, StoryView};
 use raftarium_sentence::Text;
 use roxmltree::Document;
 

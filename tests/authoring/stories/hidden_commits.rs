@@ -1,8 +1,8 @@
 //! Tests `hide=commits`, and the stories that get it by default.
 
-use raftarium::figure::Table;
-use raftarium::notes::BlockOptions;
-use raftarium::story::{Painter, SlideArea, SlidePaging, StoryView};
+use raftarium_figures::blocks::BlockOptions;
+use raftarium_figures::story::{Painter, SlideArea, SlidePaging, StoryView};
+use raftarium_figures::tables::Table;
 use raftarium_sentence::Text;
 
 use super::played;

@@ -1,6 +1,6 @@
 //! Tests where the painter puts shapes and panels. `picture.rs` tests its texts.
 
-use raftarium::story::{Painter, PictureOptions, StoryView};
+use raftarium_figures::story::{Painter, PictureOptions, StoryView};
 use raftarium_sentence::Text;
 use roxmltree::{Document, Node};
 

@@ -1,6 +1,6 @@
 //! Tests the line `mark`: its spellings, its step, and its errors.
 
-use raftarium::story::{Bugs, Painter, PictureOptions, completions, is_story, perform};
+use raftarium_figures::story::{Bugs, Painter, PictureOptions, completions, is_story, perform};
 use raftarium_sentence::Text;
 
 use super::picture::file;

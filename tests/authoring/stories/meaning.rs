@@ -1,6 +1,6 @@
 //! No line passes while it means something else, and a story that has played keeps its meaning.
 
-use raftarium::story::StoryDoubt;
+use raftarium_figures::story::StoryDoubt;
 
 use super::{played, refused, sentences};
 

@@ -1,6 +1,6 @@
 //! Tests the lines about members, cut links, pre-votes, handovers and disks.
 
-use raftarium::story::{Bugs, take_over};
+use raftarium_figures::story::{Bugs, take_over};
 
 use super::{picture, played, refused, replayed, sentences};
 
@@ -130,7 +130,7 @@ fn a_reader_takes_over_the_settings_and_the_cuts() {
     let text = led("check-quorum: yes; cut A - B C; split E").replace("; ", "\n");
     let mut world = replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
     world.run_until(1_000_000);
-    let first = world.running_replica(raftarium::raft::ReplicaId(1));
+    let first = world.running_replica(raftarium_raft::ReplicaId(1));
     assert!(first.unwrap().leadership().is_none());
 }
 

@@ -22,14 +22,17 @@ mod typing;
 
 use std::fs;
 
-use raftarium::raft::variant::{Variant, VariantKind};
-use raftarium::sim::property::harm::HarmKind;
-use raftarium::sim::scenario::Timers;
-use raftarium::sim::{Recording, World};
-use raftarium::story::{self, Bugs, PerformedEvent, StoryPerformance, perform, take_over};
+use raftarium_figures::story::{self, Bugs, PerformedEvent, StoryPerformance, perform, take_over};
+use raftarium_raft::variant::{Variant, VariantKind};
 use raftarium_sentence::Text;
+use raftarium_sim::property::harm::HarmKind;
+use raftarium_sim::scenario::Timers;
+use raftarium_sim::{Recording, World};
 
-const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/story/examples");
+const EXAMPLES: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/src/extras/figures/story/examples"
+);
 
 pub(crate) fn replayed(recording: &Recording) -> World {
     recording.replay(recording.end.unwrap().events).unwrap()

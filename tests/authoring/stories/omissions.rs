@@ -1,6 +1,6 @@
 //! Tests that a slide leaves out no message without a trace.
 
-use raftarium::story::{Slide, SlideArea, SlidePaging, StoryPerformance};
+use raftarium_figures::story::{Slide, SlideArea, SlidePaging, StoryPerformance};
 
 use super::picture::message_ids;
 use super::played;

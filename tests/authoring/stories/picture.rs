@@ -1,6 +1,6 @@
 //! Tests the painter. `www/tests` measures its texts again, with real fonts.
 
-use raftarium::story::{
+use raftarium_figures::story::{
     Bugs, Hidden, Painter, PictureOptions, StoryPerformance, StoryView, perform,
 };
 use raftarium_sentence::Text;

@@ -1,6 +1,6 @@
 //! Tests that a mark's words have a line to their own rings, and that those rings show each marked entry.
 
-use raftarium::story::{
+use raftarium_figures::story::{
     Mark, Painter, PerformedStep, PictureOptions, SlideArea, SlidePaging, StoryView,
 };
 use raftarium_sentence::Text;

@@ -1,6 +1,6 @@
 //! Tests the facts that stand before a question.
 
-use raftarium::story::{Painter, PictureOptions, StoryView, UnansweredStep};
+use raftarium_figures::story::{Painter, PictureOptions, StoryView, UnansweredStep};
 use raftarium_sentence::Text;
 
 use super::played;

@@ -2,14 +2,14 @@
 
 use std::sync::LazyLock;
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::variant::Variant;
-use raftarium::rng::Pcg32;
-use raftarium::sim::view::{MessageKind, RoleKind};
-use raftarium::story::{
+use raftarium_figures::story::{
     Bugs, MessageFate, Origin, Painter, PictureOptions, StoryPerformance, StoryQuestion, perform,
 };
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::variant::Variant;
 use raftarium_sentence::Text;
+use raftarium_sim::view::{MessageKind, RoleKind};
 
 use super::random::{DISK_LINES, LINES, MEMBER_LINES, filled};
 use super::{events, played};

@@ -1,6 +1,6 @@
 //! Tests `? CLAIM`.
 
-use raftarium::story::{Bugs, Painter, PictureOptions, perform};
+use raftarium_figures::story::{Bugs, Painter, PictureOptions, perform};
 use raftarium_sentence::Text;
 
 use super::{picture, played, refused};

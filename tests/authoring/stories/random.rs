@@ -1,9 +1,9 @@
 //! Grows stories from random lines.
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::variant::Variant;
-use raftarium::rng::Pcg32;
-use raftarium::story::{Bugs, StoryPerformance, perform, take_over};
+use raftarium_figures::story::{Bugs, StoryPerformance, perform, take_over};
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::variant::Variant;
 
 use crate::seeds::seeds;
 use crate::tables::model::{below, pick};

@@ -1,6 +1,6 @@
 //! Tests that harms, answers and reasons come from the facts that decide them.
 
-use raftarium::story::StoryPerformance;
+use raftarium_figures::story::StoryPerformance;
 
 use super::questions::before_answering;
 use super::{Bugs, events, picture, played, refused, sentences};

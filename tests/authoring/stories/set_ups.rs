@@ -1,6 +1,6 @@
 //! Tests `begin here`, before which a story is neither drawn nor counted.
 
-use raftarium::story::{Bugs, Painter, PictureOptions, perform, take_over};
+use raftarium_figures::story::{Bugs, Painter, PictureOptions, perform, take_over};
 use raftarium_sentence::Text;
 
 use super::{picture, played, refused, replayed};

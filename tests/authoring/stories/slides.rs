@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use raftarium::story::{
+use raftarium_figures::story::{
     Bugs, Painter, PictureOptions, Slide, SlideArea, SlidePaging, Slides, StoryPerformance,
     StoryView, perform,
 };

@@ -1,6 +1,6 @@
 //! Tests the completion of lines, and the suggestions for typing errors.
 
-use raftarium::story::{check_syntax, completions};
+use raftarium_figures::story::{check_syntax, completions};
 
 const START: &str = "replicas: S1 S2 \"New York\"\nspares: Berlin\n";
 

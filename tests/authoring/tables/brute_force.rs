@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::figure::{Fate, STEPS_MAX};
+use raftarium_figures::tables::{Fate, STEPS_MAX};
 
 use super::model::{Log, outcomes, table_of, winners};
 

@@ -1,7 +1,7 @@
 //! Tables with published answers, from the paper, its authors' quiz and MIT's 6.5840, and tables that mislead.
 
-use raftarium::figure::Fate::{MayBeLost, NeverCommitted, Safe, Undecided};
-use raftarium::figure::words::sentences;
+use raftarium_figures::tables::Fate::{MayBeLost, NeverCommitted, Safe, Undecided};
+use raftarium_figures::tables::words::sentences;
 
 use super::{answers, table};
 
@@ -77,7 +77,10 @@ fn mits_longest_log_loses_and_its_leader_replaces_the_4() {
     assert_eq!(longest.occurs, Some(true));
     assert_eq!(longest.winners, ["S2", "S3"]);
     let repair = table("first index: 10 / S1: 3 / S2: 3 3 4 / S3: 3 3 5, leader");
-    let story = super::runs::performed(&repair, raftarium::figure::RunRequest::Repair { row: 2 });
+    let story = super::runs::performed(
+        &repair,
+        raftarium_figures::tables::RunRequest::Repair { row: 2 },
+    );
     assert_eq!(story.logs()[1], [3, 3, 5]);
 }
 

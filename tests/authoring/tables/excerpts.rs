@@ -1,8 +1,8 @@
 //! Tables that show only a part of their cluster.
 
-use raftarium::figure::words::sentences;
-use raftarium::figure::{Fate, STEPS_MAX};
-use raftarium::rng::Pcg32;
+use raftarium_figures::tables::words::sentences;
+use raftarium_figures::tables::{Fate, STEPS_MAX};
+use raftarium_raft::rng::Pcg32;
 
 use super::model::{pick, random_logs, table_of};
 use super::{answers, table};

@@ -9,7 +9,7 @@ mod runs;
 mod simulator;
 mod text;
 
-use raftarium::figure::{Answers, STEPS_MAX, Table};
+use raftarium_figures::tables::{Answers, STEPS_MAX, Table};
 
 /// Reads a table whose lines may be separated by ` / `.
 fn table(text: &str) -> Table {

@@ -1,7 +1,7 @@
 //! Raft's rules for whole terms, written forwards and without the search's code. The benchmark shares this file.
 
-use raftarium::figure::{Entry, Row, Table};
-use raftarium::rng::Pcg32;
+use raftarium_figures::tables::{Entry, Row, Table};
+use raftarium_raft::rng::Pcg32;
 
 pub(crate) type Log = Vec<u32>;
 

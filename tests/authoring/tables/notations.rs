@@ -1,7 +1,7 @@
 //! A table is read as its author meant it, or with a doubt, or is refused with the cause.
 
-use raftarium::figure::{DoubtKind, Reading, TableError};
-use raftarium::rng::Pcg32;
+use raftarium_figures::tables::{DoubtKind, Reading, TableError};
+use raftarium_raft::rng::Pcg32;
 
 use super::model::{Log, below, pick, table_of};
 use super::table;

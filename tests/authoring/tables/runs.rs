@@ -1,12 +1,13 @@
 //! Performs the runs of tables, and compares the clusters with the answers.
 
-use raftarium::figure::{Fate, RunError, RunRequest, STEPS_MAX, Table, omits_no_ops};
-use raftarium::raft::{LogIndex, ReplicaId};
-use raftarium::rng::Pcg32;
-use raftarium::sim::scenario::{Timers, demonstrations};
-use raftarium::sim::view::{MessageKind, RoleKind, Status};
-use raftarium::sim::{Recording, World};
-use raftarium::story::{Bugs, StoryPerformance, of_table, perform, take_over};
+use raftarium_figures::story::{Bugs, StoryPerformance, of_table, perform, take_over};
+use raftarium_figures::tables::{Fate, RunError, RunRequest, STEPS_MAX, Table};
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_runs::table_run::omits_no_ops;
+use raftarium_sim::scenario::{Timers, demonstrations};
+use raftarium_sim::view::{MessageKind, RoleKind, Status};
+use raftarium_sim::{Recording, World};
 
 use super::examples::{FIGURE_6, FIGURE_7, FIGURE_8C, TRAP};
 use super::model::{Log, below, pick, plausible_logs, random_logs, table_of};

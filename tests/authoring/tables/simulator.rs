@@ -1,13 +1,13 @@
 //! Takes tables from random runs of the real simulator, which knows nothing of the search's model.
 
-use raftarium::figure::{Fate, STEPS_MAX};
-use raftarium::flaw::Flaw;
-use raftarium::raft::ReplicaId;
-use raftarium::rng::Pcg32;
-use raftarium::sim::World;
-use raftarium::sim::action::{Action, Target};
-use raftarium::sim::scenario::Scenario;
-use raftarium::sim::view::{Endpoint, RoleKind};
+use raftarium_figures::tables::{Fate, STEPS_MAX};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::view::{Endpoint, RoleKind};
 
 use super::model::{Log, below, pick, table_of};
 use crate::logs_of;

@@ -1,9 +1,9 @@
 //! The text of a table, and its picture.
 
-use raftarium::figure::words::sentences;
-use raftarium::figure::{STEPS_MAX, Table, svg};
-use raftarium::rng::Pcg32;
-use raftarium::svg::Colours;
+use raftarium_figures::tables::words::sentences;
+use raftarium_figures::tables::{STEPS_MAX, Table, svg};
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::svg::Colours;
 use raftarium_sentence::Text;
 
 use super::model::pick;
@@ -167,6 +167,6 @@ fn a_table_from_javascript_may_lack_its_undefined_fields() {
     let json = r#"{"first_index": 1, "rows": [
         {"name": "a", "log": [null, {"term": 2}], "crashed": false, "leader": false},
         {"name": "b", "crashed": false, "leader": false}]}"#;
-    let read: Table = raftarium::lab::read(json).unwrap();
+    let read: Table = raftarium_runs::document::read_request(json).unwrap();
     assert_eq!(read, table("a: _ 2 / b: ?"));
 }

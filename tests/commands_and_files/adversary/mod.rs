@@ -5,10 +5,11 @@ mod variants;
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
-use raftarium::adversary::{Case, Changes, simulate};
-use raftarium::kv::ClientId;
-use raftarium::sim::BEHAVIOUR;
-use raftarium::sim::notice::{Notice, TraceEvent};
+use raftarium_adversary::{Changes, simulate};
+use raftarium_raft::kv::ClientId;
+use raftarium_runs::case::Case;
+use raftarium_sim::BEHAVIOUR;
+use raftarium_sim::notice::{Notice, TraceEvent};
 use serde_json::Value;
 
 use crate::program::{raftarium, stderr, stdout};
@@ -154,18 +155,17 @@ fn a_life_in_which_much_happens_at_once_is_judged_by_all_of_it() {
     let mut in_a_slice = (0, 0);
     let mut most = 0;
     let mut answers = 0;
-    let (failure, world) = case
-        .replay(|moment| {
-            let slice = moment.world.now_us() / 20_000;
-            if in_a_slice.0 != slice {
-                in_a_slice = (slice, 0);
-            }
-            in_a_slice.1 += moment.notices.len();
-            most = most.max(in_a_slice.1);
-            let is_answer = |it: &&Notice| matches!(it.what, TraceEvent::Answered { .. });
-            answers += moment.notices.iter().filter(is_answer).count() as u64;
-        })
-        .expect("it can be replayed");
+    let (failure, world) = raftarium_adversary::replay(&case, |moment| {
+        let slice = moment.world.now_us() / 20_000;
+        if in_a_slice.0 != slice {
+            in_a_slice = (slice, 0);
+        }
+        in_a_slice.1 += moment.notices.len();
+        most = most.max(in_a_slice.1);
+        let is_answer = |it: &&Notice| matches!(it.what, TraceEvent::Answered { .. });
+        answers += moment.notices.iter().filter(is_answer).count() as u64;
+    })
+    .expect("it can be replayed");
     assert_eq!(failure, None);
     assert!(most > 1_000, "{most}");
     let asked: u64 = (1..)
@@ -191,7 +191,7 @@ fn a_recording_of_the_page_is_replayed_too() {
 #[test]
 fn a_scenario_in_any_form_is_replayed_too() {
     for file in [
-        "src/course/shipped/070-crash-leader.json",
+        "src/runs/test_file/shipped/070-crash-leader.json",
         "src/sim/scenario/shipped/flaws/union-quorum.json",
     ] {
         let run = raftarium(&["replay", &format!("{}/{file}", env!("CARGO_MANIFEST_DIR"))]);

@@ -13,9 +13,9 @@ mod targets;
 
 use std::ops::Range;
 
-use raftarium::history::Verdict;
-use raftarium::rng::Pcg32;
-use raftarium::sim::action::Action;
+use raftarium_history::Verdict;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::action::Action;
 use targets::{Came, Reached, Tally};
 
 use crate::seeds::{has_few_seeds, seeds};

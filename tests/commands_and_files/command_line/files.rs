@@ -1,7 +1,7 @@
 //! Tests reading and writing links, recordings and exports.
 
-use raftarium::lesson::Lesson;
-use raftarium::sim::BEHAVIOUR;
+use raftarium_runs::lesson::Lesson;
+use raftarium_sim::BEHAVIOUR;
 
 use super::{file, raftarium, stderr, stdout};
 

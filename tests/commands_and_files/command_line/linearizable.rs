@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use raftarium::history::History;
+use raftarium_history::History;
 use serde_json::Value as Json;
 
 use crate::program;
@@ -32,7 +32,8 @@ fn judge(arguments: &[&str], text: &str) -> (Option<i32>, String, String) {
 
 #[test]
 fn the_command_line_tells_good_from_bad_by_its_exit_status() {
-    let good = include_str!("../../../src/history/tests/linearizable/histories/cas-chain.jsonl");
+    let good =
+        include_str!("../../../src/extras/history/tests/linearizable/histories/cas-chain.jsonl");
     let (status, said, _) = judge(&[], good);
     assert_eq!(status, Some(0));
     assert!(
@@ -40,7 +41,8 @@ fn the_command_line_tells_good_from_bad_by_its_exit_status() {
         "{said}"
     );
 
-    let bad = include_str!("../../../src/history/tests/linearizable/histories/stale-read.jsonl");
+    let bad =
+        include_str!("../../../src/extras/history/tests/linearizable/histories/stale-read.jsonl");
     let (status, said, _) = judge(&[], bad);
     assert_eq!(status, Some(1));
     let mut lines = said.lines();
@@ -58,7 +60,7 @@ fn the_command_line_tells_good_from_bad_by_its_exit_status() {
 fn the_command_line_tells_the_verdict_as_json() {
     let (status, said, _) = judge(
         &["--json"],
-        include_str!("../../../src/history/tests/linearizable/histories/cas-found.jsonl"),
+        include_str!("../../../src/extras/history/tests/linearizable/histories/cas-found.jsonl"),
     );
     assert_eq!(status, Some(1));
     let said: Json = serde_json::from_str(&said).expect("it is JSON");
@@ -285,7 +287,7 @@ fn a_search_has_a_bound_of_time() {
 fn a_search_that_takes_too_long_is_given_up_and_says_so() {
     let (status, said, complaint) = judge(
         &["--steps-max", "3"],
-        include_str!("../../../src/history/tests/linearizable/histories/cas-chain.jsonl"),
+        include_str!("../../../src/extras/history/tests/linearizable/histories/cas-chain.jsonl"),
     );
     assert_eq!(status, Some(3));
     assert_eq!(said, "undecided\n");

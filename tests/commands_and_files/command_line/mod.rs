@@ -29,7 +29,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
-use raftarium::sim::scenario::{demonstrations, shipped};
+use raftarium_sim::scenario::{demonstrations, shipped};
 
 use crate::program::{self, raftarium, stderr, stdout};
 

@@ -40,7 +40,10 @@ fn a_story_gives_sentences_a_picture_and_a_link() {
     };
     assert!(printed(&[]).contains("A becomes the leader of term 1."));
     assert!(printed(&["--out"]).contains(">1. Elected.</text>"));
-    assert_eq!(raftarium::story::open(&printed(&["--link"])).unwrap(), text);
+    assert_eq!(
+        raftarium_figures::story::open(&printed(&["--link"])).unwrap(),
+        text
+    );
 }
 
 #[test]

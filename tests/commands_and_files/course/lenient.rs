@@ -4,9 +4,10 @@
 use std::path::PathBuf;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
-use raftarium::course::{Choice, Table, TestFile, formats};
-use raftarium::document::{Document, Kind};
-use raftarium::sim::scenario::Scenario;
+use raftarium_course::{Table, formats};
+use raftarium_runs::document::{Document, Kind};
+use raftarium_runs::test_file::{Choice, TestFile};
+use raftarium_sim::scenario::Scenario;
 use serde_json::{Value as Json, json};
 
 use super::course;

@@ -11,7 +11,7 @@ mod lenient;
 
 use std::path::{Path, PathBuf};
 
-use raftarium::course::Choice;
+use raftarium_runs::test_file::Choice;
 
 use crate::pins::assert_pinned;
 use crate::program::{raftarium_in, stdout};

@@ -1,4 +1,4 @@
-//! Programs that misbehave under the course's protocol. `src/course/processes/tests.rs` has the rules themselves.
+//! Programs that misbehave under the course's protocol. `src/extras/course/processes/tests.rs` has the rules themselves.
 
 use std::fs;
 use std::process::{Command, Stdio};

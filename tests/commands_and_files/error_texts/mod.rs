@@ -3,13 +3,13 @@
 mod command_line;
 mod documents;
 
-use raftarium::course::{Choice, TestFile};
-use raftarium::document::Document;
-use raftarium::kv::Operation;
-use raftarium::link::{self, Shared};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{ReadMode, Scenario, ScenarioError, from_json};
-use raftarium::sim::{Intervention, Recording, World};
+use raftarium_raft::kv::Operation;
+use raftarium_runs::document::Document;
+use raftarium_runs::link::{self, Shared};
+use raftarium_runs::test_file::{Choice, TestFile};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{ReadMode, Scenario, ScenarioError, from_json};
+use raftarium_sim::{Intervention, Recording, World};
 use serde_json::{Value as Json, json};
 
 /// Words that only a programmer uses.

@@ -4,13 +4,13 @@ mod schema;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium::export::{
+use raftarium_history::{History, Verdict};
+use raftarium_runs::export::{
     self, ExportFormat, NotFromTheStart, Stretch, chrome, history, lines, mermaid, shiviz, svg, tla,
 };
-use raftarium::history::{History, Verdict};
-use raftarium::sim::causality::{HAPPENINGS_MAX, HappeningId};
-use raftarium::sim::scenario::{Scenario, Shipped};
-use raftarium::sim::{Timeline, Tracing};
+use raftarium_sim::causality::{HAPPENINGS_MAX, HappeningId};
+use raftarium_sim::scenario::{Scenario, Shipped};
+use raftarium_sim::{Timeline, Tracing};
 use serde_json::{Value, json};
 
 /// Text that is special in some export format, ends a line, or reverses the writing direction.
@@ -317,7 +317,7 @@ fn a_stretch_with_more_than_there_is_room_for_says_from_when_on_it_is_left_out()
     let full_at_us = stretch.graph.full_at_us().expect("it is full");
     assert!((1..5_000_000).contains(&full_at_us));
     assert_eq!(stretch.graph.len(), 1_000);
-    let from = raftarium::text::seconds(full_at_us);
+    let from = raftarium_text::seconds(full_at_us);
     let said = format!("the end is left out: the size limit was reached at {from}");
     let mut texts = BTreeSet::new();
     for format in ExportFormat::ALL {

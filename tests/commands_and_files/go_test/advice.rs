@@ -3,9 +3,9 @@
 mod silences;
 mod vote_fields;
 
-use raftarium::judge::failure::{Cause, Failure};
-use raftarium::judge::mit::Lab;
-use raftarium::judge::mit::recorded::{Ending, Recording};
+use raftarium_judge::failure::{Cause, Failure};
+use raftarium_judge::mit::Lab;
+use raftarium_judge::mit::recorded::{Ending, Recording};
 use serde_json::{Value, json};
 
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! Headings that the grader does not know, and the column for the points.
 
-use raftarium::grading::GradingOptions;
+use raftarium_grading::GradingOptions;
 
 use super::matching::outcome;
 use super::{exercise, failure, grade, points, solution, ten_points, try_grade};

@@ -1,6 +1,6 @@
 //! Files and names in encodings other than UTF-8.
 
-use raftarium::grading::{GradingOptions, Sheet};
+use raftarium_grading::{GradingOptions, Sheet};
 use serde_json::{Value, json};
 
 use super::files::zip;

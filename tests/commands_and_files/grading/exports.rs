@@ -1,6 +1,6 @@
 //! The particulars of the files that Moodle, Canvas and Excel write.
 
-use raftarium::grading::Sheet;
+use raftarium_grading::Sheet;
 use serde_json::json;
 
 use super::files::zip;

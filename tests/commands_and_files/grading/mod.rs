@@ -14,10 +14,10 @@ mod random;
 mod ready;
 mod tables;
 
-use raftarium::grading::{Grading, GradingOptions, Sheet};
-use raftarium::lesson::{Lesson, hand_in};
-use raftarium::sim::action::Action;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline};
+use raftarium_grading::{Grading, GradingOptions, Sheet};
+use raftarium_runs::lesson::{Lesson, hand_in};
+use raftarium_sim::action::Action;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline};
 use serde_json::Value;
 
 /// An exercise with a cluster for each student. Cutting off the leader solves it.

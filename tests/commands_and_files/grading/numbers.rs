@@ -1,8 +1,8 @@
 //! Tests fair grading: student numbers, identical codes, and clusters that need no action.
 
-use raftarium::grading::{GradingOptions, Sheet};
-use raftarium::lesson::{Lesson, hand_in, join_codes};
-use raftarium::link;
+use raftarium_grading::{GradingOptions, Sheet};
+use raftarium_runs::lesson::{Lesson, hand_in, join_codes};
+use raftarium_runs::link;
 
 use super::{
     CRASH, CUT_OFF, code, exercise, grade, grade_case, points, same_for_all, solution, ten_points,

@@ -1,6 +1,6 @@
 //! Workbooks and documents. The samples `libreoffice.*` were saved by `soffice` 7.4.
 
-use raftarium::grading::Sheet;
+use raftarium_grading::Sheet;
 
 use super::files::zip;
 use super::{exercise, points, solution, students, ten_points, try_grade};

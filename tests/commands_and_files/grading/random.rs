@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use raftarium::grading::{Grading, GradingOptions, Sheet};
+use raftarium_grading::{Grading, GradingOptions, Sheet};
 use serde_json::{Value, json};
 
 use super::office::workbook;

@@ -2,10 +2,10 @@
 //!
 //! A solution uses only what a student sees, and waits between its moves for a time that depends on the student number.
 
-use raftarium::lesson::{Lesson, grade, hand_in};
-use raftarium::sim::Timeline;
-use raftarium::sim::action::Action;
-use raftarium::sim::view::{ReplicaView, RoleKind, Status};
+use raftarium_runs::lesson::{Lesson, grade, hand_in};
+use raftarium_sim::Timeline;
+use raftarium_sim::action::Action;
+use raftarium_sim::view::{ReplicaView, RoleKind, Status};
 use serde_json::{Value, json};
 
 use crate::seeds::seeds;

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use raftarium::grading::GradingOptions;
+use raftarium_grading::GradingOptions;
 
 use super::{
     EXERCISE, exercise, failure, grade, grade_case, points, solution, ten_points, try_grade,

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 use std::{fs, thread};
 
-use raftarium::rng::Pcg32;
+use raftarium_raft::rng::Pcg32;
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, exchange, wait_for};

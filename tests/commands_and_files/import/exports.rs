@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::judge::Run;
-use raftarium::judge::import::Form;
-use raftarium::judge::run::{Message, Role};
+use raftarium_import::Form;
+use raftarium_judge::Run;
+use raftarium_judge::run::{Message, Role};
 
 use super::support::{failure, leaders, lost, read};
 use crate::program::raftarium;

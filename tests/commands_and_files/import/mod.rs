@@ -1,7 +1,7 @@
 //! `raftarium import`.
 
 mod exports;
-#[path = "../../../src/import/tests/readers/support.rs"]
+#[path = "../../../src/extras/import/tests/readers/support.rs"]
 mod support;
 
 use std::fs;
@@ -11,7 +11,7 @@ use crate::program::{raftarium, stderr};
 
 fn path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("src/import/tests/readers/files")
+        .join("src/extras/import/tests/readers/files")
         .join(name)
 }
 

@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
-use raftarium::link::Shared;
-use raftarium::rng::Pcg32;
-use raftarium::sim::FORMAT;
-use raftarium::sim::scenario::{Scenario, Shipped, demonstrations, shipped};
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::link::Shared;
+use raftarium_sim::FORMAT;
+use raftarium_sim::scenario::{Scenario, Shipped, demonstrations, shipped};
 use serde_json::{Value, json};
 
 /// A template for each action. Strings that begin with @ are placeholders for random values.
@@ -221,7 +221,7 @@ fn put_in(value: &mut Value, rng: &mut Pcg32, left: &mut Vec<u64>) {
                 "@snapshots" => json!({ "every_entries": number(rng, 19) }),
                 "@workload" => workload(rng),
                 "@flaw" => {
-                    let flaws: Vec<_> = raftarium::flaw::Flaw::all().collect();
+                    let flaws: Vec<_> = raftarium_raft::flaw::Flaw::all().collect();
                     json!(flaws[rng.below(1_000) as usize % flaws.len()])
                 }
                 "@operation" => operation(rng),

@@ -5,10 +5,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::link::{self, Shared};
-use raftarium::rng::Pcg32;
-use raftarium::sim::Recording;
-use raftarium::sim::scenario::Shipped;
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::link::{self, Shared};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::Shipped;
 use serde_json::Value;
 
 use super::{any, fragment, open, person, unseen};
@@ -71,7 +71,7 @@ fn kept_links_say_what_they_said() {
         let mut said: Value = serde_json::from_str(&said).expect("it is JSON");
         let behaviour = &mut said["recording"]["behaviour"];
         let stored = serde_json::from_value(behaviour.take()).expect("it is a number");
-        *behaviour = raftarium::sim::migrated_behaviour(stored).into();
+        *behaviour = raftarium_sim::migrated_behaviour(stored).into();
         assert_eq!(as_kept(&shared, &said), said, "{}", file.display());
         kept += 1;
     }

@@ -5,10 +5,10 @@ mod kept;
 mod person;
 mod sizes;
 
-use raftarium::adversary::{Changes, simulate};
-use raftarium::link::{self, Address, LeftOut, Shared, SharedView};
-use raftarium::rng::Pcg32;
-use raftarium::sim::{Recording, Timeline};
+use raftarium_adversary::{Changes, simulate};
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::link::{self, Address, LeftOut, Shared, SharedView};
+use raftarium_sim::{Recording, Timeline};
 
 use crate::seeds::{has_few_seeds, seeds};
 

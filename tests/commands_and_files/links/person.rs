@@ -1,11 +1,11 @@
 //! Simulates a user who acts on a world, quickly or slowly.
 
-use raftarium::kv::{ClientId, Operation};
-use raftarium::raft::ReplicaId;
-use raftarium::rng::Pcg32;
-use raftarium::sim::action::{Action, Target, UnfinishedWrite};
-use raftarium::sim::scenario::Shipped;
-use raftarium::sim::{Recording, Timeline};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::scenario::Shipped;
+use raftarium_sim::{Recording, Timeline};
 
 /// Records `count` random but plausible actions, at most `events_max` events apart.
 pub(crate) fn session(scenario: &str, seed: u64, count: u32, events_max: u64) -> Recording {

@@ -1,10 +1,10 @@
 //! Tests the length of links.
 
-use raftarium::link::{LeftOut, SharedSubject, SharedView};
-use raftarium::raft::ReplicaId;
-use raftarium::rng::Pcg32;
-use raftarium::sim::Recording;
-use raftarium::sim::scenario::{Shipped, demonstrations, shipped};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::link::{LeftOut, SharedSubject, SharedView};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
 use super::{address, fragment, open, person, unseen};
 

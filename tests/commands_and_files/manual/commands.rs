@@ -25,7 +25,6 @@ const NOT_RUN: &[&str] = &[
     "git ",
     "node ",
     "npx ",
-    "python3 tests/mutants.py ",
     "rustup ",
 ];
 
@@ -118,7 +117,7 @@ const FILES: &[(&str, &str)] = &[
     ),
     (
         "raft.log",
-        include_str!("../../../src/import/tests/readers/files/raft.log"),
+        include_str!("../../../src/extras/import/tests/readers/files/raft.log"),
     ),
 ];
 
@@ -294,7 +293,7 @@ fn is_there(command: &str) -> bool {
         let named = pairs.map(|(option, name)| match *option {
             "--test" => [
                 "tests",
-                "src/judge/tests",
+                "src/extras/judge/tests",
                 "src/raft/tests",
                 "src/sim/tests",
             ]

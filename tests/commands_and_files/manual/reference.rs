@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
 
-use raftarium::flaw::Flaw;
-use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{Scenario, ScenarioError, from_json, shipped, validate_action};
-use raftarium::sim::view::MessageKind;
-use raftarium::sim::{Goal, World};
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::property::WATCHED;
+use raftarium_sim::scenario::{Scenario, ScenarioError, from_json, shipped, validate_action};
+use raftarium_sim::view::MessageKind;
+use raftarium_sim::{Goal, World};
 use serde_json::Value;
 
 use super::root;

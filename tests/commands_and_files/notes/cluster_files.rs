@@ -99,7 +99,7 @@ fn a_solution_gets_a_warning_from_the_command_and_from_the_adapters() {
         assert_eq!(said.matches("warning: ").count(), 1, "{said}");
         assert!(said.contains("a.json holds a task's `solution`"), "{said}");
     }
-    let public = raftarium::lesson::Lesson::from_json(EXERCISE).unwrap();
+    let public = raftarium_runs::lesson::Lesson::from_json(EXERCISE).unwrap();
     let public = serde_json::to_string(&public.without_solutions()).unwrap();
     notes.write("src/a.json", public);
     assert_eq!(warnings(&notes, "src"), [""; 0]);

@@ -93,7 +93,7 @@ fn markup_in_a_caption_stays_text() {
 
 #[test]
 fn the_style_turns_the_light_picture_into_the_dark_one() {
-    let text = include_str!("../../../src/story/examples/figure-8-with-the-bug.txt");
+    let text = include_str!("../../../src/extras/figures/story/examples/figure-8-with-the-bug.txt");
     let notes = copied(story(text) + &story(&format!("# theme=dark\n{text}")));
     let adaptive = notes.read("out/raft-a.md-1.svg");
     let (light, style) = adaptive.split_once("<style>").unwrap();

@@ -1,6 +1,6 @@
 //! Tests the HTML of built figures for phones, decks and printed pages.
 
-use raftarium::notes::{Block, BlockKind, Locale};
+use raftarium_figures::blocks::{Block, BlockKind, Locale};
 use raftarium_sentence::Text;
 use roxmltree::{Document, Node};
 

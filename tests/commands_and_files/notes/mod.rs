@@ -23,7 +23,7 @@ const STORY: &str = "replicas: A B C\nA wins\n> A leads.\n";
 /// The claim is in line 3.
 const FALSE_CLAIM: &str = "replicas: A B C\nA wins\nB is leader\n";
 const TABLE: &str = "a: 1 1 2\nb: 1 1\nc: 1\n";
-const QUESTIONS: &str = include_str!("../../../src/story/examples/questions.txt");
+const QUESTIONS: &str = include_str!("../../../src/extras/figures/story/examples/questions.txt");
 const MARKUP: &str =
     "replicas: A B C\nA wins\n> </div><script>x</script> {{ 1 + 1 }} $a$ ](b) \\input{c} & \"d\"\n";
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::figure::first_line;
+use raftarium_figures::tables::first_line;
 use serde::Deserialize;
 
 use super::{Notes, story, table};

@@ -7,7 +7,7 @@
 
 use std::process::Output;
 
-use raftarium::sim::{BranchId, Recording, SeekRequest, SeekTo, Timeline};
+use raftarium_sim::{BranchId, Recording, SeekRequest, SeekTo, Timeline};
 
 use crate::program::raftarium_in;
 

@@ -9,8 +9,8 @@ use super::{build_inputs, cargo, packages};
 
 /// The sources whose tests read other files of the checkout.
 const ONLY_FOR_TESTS: [(&str, &str); 4] = [
-    ("src/link/tests.rs", "bytes.txt"),
-    ("src/link/tests.rs", "pins.rs"),
+    ("src/runs/link/tests.rs", "bytes.txt"),
+    ("src/runs/link/tests.rs", "pins.rs"),
     ("src/raft/lib.rs", "library.md"),
     ("src/sim/scenario/concern.rs", "bytes.txt"),
 ];

@@ -1,5 +1,6 @@
-//! Tests the library's crate types and dependencies, as cargo reports them, and the checkout's line endings.
+//! Tests the packages and their dependencies, as cargo reports them, and the checkout's line endings.
 
+mod attributes;
 mod contents;
 
 use std::path::{Path, PathBuf};
@@ -57,35 +58,83 @@ fn dependencies(package: &str, arguments: &[&str]) -> Vec<String> {
         .collect()
 }
 
+/// A page opens as soon as the player is built, so an extra would make every newcomer wait for it.
 #[test]
-fn the_library_alone_brings_no_command_line() {
+fn the_cluster_depends_on_no_extra() {
+    let extras_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/extras");
+    let is_extra = |package: &&Value| {
+        Path::new(package["manifest_path"].as_str().expect("a path")).starts_with(&extras_folder)
+    };
+    let packages = packages();
+    let extras_of = |name: &str| -> Vec<&Value> {
+        let arguments = [
+            "--target",
+            "wasm32-unknown-unknown",
+            "--target",
+            "host-tuple",
+            "--all-features",
+        ];
+        let used = dependencies(&format!("raftarium-{name}"), &arguments);
+        let extras = packages.iter().filter(is_extra).map(|extra| &extra["name"]);
+        extras
+            .filter(|extra| used.iter().any(|name| *extra == name))
+            .collect()
+    };
+    for name in [
+        "raft",
+        "sim",
+        "runs",
+        "text",
+        "wasm-bindings",
+        "wasm-player",
+        "wasm-node",
+    ] {
+        assert_eq!(extras_of(name), [""; 0], "{name}");
+    }
+    assert_eq!(extras_of("wasm-grader"), ["raftarium-grading"]);
+}
+
+/// Readers download the modules that draw stories and tables.
+#[test]
+fn the_figures_alone_bring_no_command_line() {
     let has = |tree: &[String], name: &str| tree.iter().any(|line| line == name);
-    let all = dependencies("raftarium", &["--edges", "normal"]);
-    let alone = dependencies("raftarium", &["--edges", "normal", "--no-default-features"]);
-    for name in ["clap", "html5gum", "ignore", "indicatif", "pulldown-cmark"] {
+    let all = dependencies(
+        "raftarium-figures",
+        &["--edges", "normal", "--all-features"],
+    );
+    let alone = dependencies("raftarium-figures", &["--edges", "normal"]);
+    for name in ["clap", "html5gum", "pulldown-cmark"] {
         assert!(has(&all, name) && !has(&alone, name), "{name}");
     }
     assert!(has(&alone, "serde"));
 }
 
-/// A dependent crate would build every crate type that the manifest lists, needed or not.
 #[test]
-fn a_dependent_builds_a_rust_library_and_nothing_else() {
+fn each_folder_of_the_sources_is_a_package_that_states_its_rust_version() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let packages = packages();
-    let ours = packages
+    for package in &packages {
+        assert_eq!(
+            package["rust_version"],
+            env!("CARGO_PKG_RUST_VERSION"),
+            "{}",
+            package["name"]
+        );
+    }
+    let targets = packages
         .iter()
-        .find(|package| package["name"] == "raftarium")
-        .expect("this package");
-    let targets = ours["targets"].as_array().expect("a list");
-    let library = targets
-        .iter()
-        .find(|target| {
-            target["src_path"]
-                .as_str()
-                .is_some_and(|path| path.ends_with("lib.rs"))
-        })
-        .expect("a library");
-    assert_eq!(library["crate_types"], serde_json::json!(["lib"]));
+        .flat_map(|package| package["targets"].as_array().expect("a list"));
+    let roots: Vec<&Path> = targets
+        .filter_map(|target| Path::new(target["src_path"].as_str()?).parent())
+        .collect();
+    for parent in ["src", "src/extras"] {
+        for entry in std::fs::read_dir(root.join(parent)).expect("it is there") {
+            let path = entry.expect("it can be listed").path();
+            if path.is_dir() && !path.ends_with("extras") {
+                assert!(roots.contains(&path.as_path()), "{path:?}");
+            }
+        }
+    }
 }
 
 /// The simulator and the debugger are two products. This includes the dependencies of tests.
@@ -111,7 +160,7 @@ fn each_package_builds_only_the_packages_below_it() {
 
 /// Cargo runs a build script again, and then compiles its package, when a path changes that the script has named.
 #[test]
-fn the_build_script_does_not_watch_the_labels_of_the_page() {
+fn the_build_scripts_do_not_watch_the_labels_of_the_page() {
     let watched = build_inputs();
     let english = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/text/en");
     let is_watched = |file| watched.iter().any(|it| english.join(file).starts_with(it));

@@ -7,9 +7,9 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use raftarium::kv::node::{NodeConfig, Outcome};
-use raftarium::kv::{Answer, ClientId, Command, Node, Operation};
-use raftarium::raft::{Membership, ReplicaId};
+use raftarium_raft::kv::node::{NodeConfig, Outcome};
+use raftarium_raft::kv::{Answer, ClientId, Command, Node, Operation};
+use raftarium_raft::{Membership, ReplicaId};
 
 use super::{PAIRS, VOTERS, from_hex, pairs, run, start};
 

@@ -1,13 +1,13 @@
-//! Runs hundreds of random worlds with random faults: see `raftarium::adversary`. These runs lack the fixes that
+//! Runs hundreds of random worlds with random faults: see `raftarium_adversary`. These runs lack the fixes that
 //! `raftarium replay` has, so repeat the seed of a failure with `SEEDS`. That also runs more worlds:
 //!
 //! ```text
 //! cargo run --release -- swarm --seeds 1..100001
 //! ```
 
-use raftarium::adversary::{Campaign, Changes, Goal, simulate};
-use raftarium::flaw::Flaw;
-use raftarium::sim::notice::TraceEvent;
+use raftarium_adversary::{Campaign, Changes, Goal, simulate};
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::notice::TraceEvent;
 
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
@@ -71,7 +71,7 @@ fn in_the_calm_after_a_storm_nothing_is_stuck() {
             continue;
         };
         let (mut done, mut told) = (0, Vec::new());
-        let replayed = case.replay(|moment| {
+        let replayed = raftarium_adversary::replay(&case, |moment| {
             done += usize::from(moment.by_hand);
             let notices = moment.notices.iter().filter(|_| done > storm);
             told.extend(notices.filter_map(|notice| match &notice.what {

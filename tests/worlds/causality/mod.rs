@@ -8,13 +8,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium::raft::{CommitDecision, Decision, ElectionDecision, ReplicaId, VoteDecision};
-use raftarium::sim::causality::{
+use raftarium_raft::{CommitDecision, Decision, ElectionDecision, ReplicaId, VoteDecision};
+use raftarium_sim::causality::{
     CausalGraph, HappeningId, Outcome, Place, Relation, VectorClocks, What,
 };
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::view::{MessageKind, RoleKind};
-use raftarium::sim::{BranchId, Recording, Timeline, Tracing};
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::view::{MessageKind, RoleKind};
+use raftarium_sim::{BranchId, Recording, Timeline, Tracing};
 
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};

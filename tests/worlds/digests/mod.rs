@@ -12,8 +12,8 @@
 
 use std::fmt::Write as _;
 
-use raftarium::sim::scenario::shipped;
-use raftarium::sim::{BEHAVIOUR, World};
+use raftarium_sim::scenario::shipped;
+use raftarium_sim::{BEHAVIOUR, World};
 
 use crate::life;
 use crate::pins::assert_pinned;

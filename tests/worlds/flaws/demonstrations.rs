@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::flaw::Flaw;
-use raftarium::sim::World;
-use raftarium::sim::notice::{Notice, Stuck, TraceEvent};
-use raftarium::sim::scenario::{Scenario, Shipped, demonstrations};
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::World;
+use raftarium_sim::notice::{Notice, Stuck, TraceEvent};
+use raftarium_sim::scenario::{Scenario, Shipped, demonstrations};
 
 use super::harm::promised;
 use super::pins::{self, Shown};

@@ -1,6 +1,6 @@
 //! The harm that each flaw's description promises. Its demonstration and the search must both show that harm.
 
-use raftarium::flaw::Flaw;
+use raftarium_raft::flaw::Flaw;
 
 /// Returns the properties of which one must break. The other descriptions promise only what their first violation shows.
 pub(crate) fn promised(flaw: Flaw) -> &'static [&'static str] {

@@ -5,8 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::adversary::{Changes, Effort, Failure, shrink, simulate};
-use raftarium::flaw::Flaw;
+use raftarium_adversary::{Changes, Effort, shrink, simulate};
+use raftarium_raft::flaw::Flaw;
+use raftarium_runs::case::Failure;
 
 use super::pins;
 use crate::pins::is_update;
@@ -30,7 +31,7 @@ const BEFORE: u64 = 3;
 fn broken(seed: u64, flaw: Flaw) -> Option<String> {
     let lived = simulate(seed, &breaking(flaw));
     let name = flaw.name();
-    let (again, _) = lived.case.replay(|_| {}).expect("it can be replayed");
+    let (again, _) = raftarium_adversary::replay(&lived.case, |_| {}).expect("it can be replayed");
     let found = |it: &Failure| (it.property.clone(), it.event);
     let (again, before) = (again.as_ref().map(found), lived.failure.as_ref().map(found));
     assert_eq!(again, before, "{name}, seed {seed}");
@@ -81,7 +82,7 @@ fn what_the_adversary_finds_is_shrunk() {
         let shrunk = shrink(&whole, effort, |_, _| {})
             .unwrap_or_else(|fault| panic!("{}: {fault}", flaw.name()));
         let short = shrunk.case;
-        let (failure, _) = short.replay(|_| {}).expect("it can be replayed");
+        let (failure, _) = raftarium_adversary::replay(&short, |_| {}).expect("it can be replayed");
         let broken = failure.map(|failure| failure.property);
         assert_eq!(broken, Some(property), "{}", flaw.name());
         let actions = if shrunk.is_scenario {

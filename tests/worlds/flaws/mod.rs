@@ -17,9 +17,9 @@ mod switching;
 
 use std::collections::BTreeSet;
 
-use raftarium::adversary::CHECKED;
-use raftarium::flaw::Flaw;
-use raftarium::sim::property::WATCHED;
+use raftarium_adversary::CHECKED;
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::property::WATCHED;
 
 /// Nothing else compares the names that a flaw gives with the properties.
 #[test]

@@ -1,10 +1,16 @@
-//! The pinned results for each flaw: how soon the adversary finds it, and what its demonstration shows. The
-//! docs of `raftarium::flaw` include this table.
+//! The pinned results for each flaw: how soon the adversary finds it, and what its demonstration shows.
+//!
+//! For each flaw, the table gives the first seed, counting from 1, with which the adversary finds it, and the property
+//! that is violated there. At most a thousand seeds are tried. The table then gives the property that the flaw's
+//! demonstration violates with every seed, the demonstration's numbers of replicas and actions, and the event and
+//! millisecond of the violation. The watchdog reports a lack of progress. A flaw that needs several steps in the right
+//! order is found soon because the adversary has a script for it (`src/extras/adversary/nemesis/scripted.rs`). A dash
+//! means that the flaw only costs time, and the adversary's time limits are generous enough for it to pass.
 
 use std::fmt::Write as _;
 use std::sync::Mutex;
 
-use raftarium::flaw::Flaw;
+use raftarium_raft::flaw::Flaw;
 
 use crate::pins::assert_pinned;
 

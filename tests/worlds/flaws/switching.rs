@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::{Decision, ReplicaId};
-use raftarium::rng::Pcg32;
-use raftarium::sim::World;
-use raftarium::sim::action::Action;
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::why::Question;
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{Decision, ReplicaId};
+use raftarium_sim::World;
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{Scenario, demonstrations};
+use raftarium_sim::why::Question;
 use serde_json::{Value, json};
 
 use crate::seeds::seeds;

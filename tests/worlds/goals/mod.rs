@@ -2,10 +2,10 @@
 //!
 //! Each task has a goal, a solution, and wrong attempts that miss the goal.
 
-use raftarium::lesson::{Lesson, Step, Task};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{Scenario, TimedAction};
-use raftarium::sim::{Goal, GoalView, SeekRequest, SeekTo, Timeline, World};
+use raftarium_runs::lesson::{Lesson, Step, Task};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{Scenario, TimedAction};
+use raftarium_sim::{Goal, GoalView, SeekRequest, SeekTo, Timeline, World};
 
 use crate::lessons::course;
 

@@ -1,10 +1,10 @@
 //! Tests finding the moment from which a failure was certain, in worlds where the answer follows from the
 //! script.
 
-use raftarium::lab::certainty::{CertaintyReport, certainty};
-use raftarium::lab::read;
-use raftarium::sim::scenario::Scenario;
-use raftarium::sim::{Moment, Recording};
+use raftarium_instruments::certainty::{CertaintyReport, certainty};
+use raftarium_runs::document::read_request;
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::{Moment, Recording};
 use serde_json::{Value, json};
 
 fn traced(scenario: &str, until_us: u64, outcome: &Value, keep_actions: bool) -> CertaintyReport {
@@ -15,7 +15,7 @@ fn traced(scenario: &str, until_us: u64, outcome: &Value, keep_actions: bool) ->
         "recording": recording, "at": Moment::of(&world), "outcome": outcome,
         "futures": 20, "keep_actions": keep_actions,
     });
-    certainty(&read(&order.to_string()).unwrap(), |_| {}).unwrap()
+    certainty(&read_request(&order.to_string()).unwrap(), |_| {}).unwrap()
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Two settings over the same seeds.
 
-use raftarium::lab::compare::{Contrast, Difference, Experiment, Measure, Measured};
-use raftarium::lab::read;
-use raftarium::sim::action::{Action, Target};
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::scenario::{Scenario, ScenarioError};
-use raftarium::sim::{Intervention, Recording, World};
+use raftarium_instruments::compare::{Contrast, Difference, Experiment, Measure, Measured};
+use raftarium_runs::document::read_request;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{Scenario, ScenarioError};
+use raftarium_sim::{Intervention, Recording, World};
 use serde_json::{Value, json};
 
 fn standard(mishap: &str) -> Value {
@@ -14,7 +14,7 @@ fn standard(mishap: &str) -> Value {
 
 /// Returns an experiment that compares the paper's settings with those in `b`.
 fn experiment(situation: &Value, b: &Value) -> Result<Experiment, ScenarioError> {
-    Experiment::new(read(
+    Experiment::new(read_request(
         &json!({ "situation": situation, "sides": [{}, b] }).to_string(),
     )?)
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::lab::follow::Observer;
-use raftarium::lab::properties::{Occasion, PropertyReport, PropertyState, Trials};
-use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{Scenario, Shipped, demonstrations};
-use raftarium::sim::{Moment, World};
+use raftarium_instruments::follow::Observer;
+use raftarium_instruments::properties::{Occasion, PropertyReport, PropertyState, Trials};
+use raftarium_sim::property::WATCHED;
+use raftarium_sim::scenario::{Scenario, Shipped, demonstrations};
+use raftarium_sim::{Moment, World};
 use serde_json::{Value, json};
 
 struct Observed {

@@ -1,13 +1,13 @@
 //! Tests searching from a moment: the results are real, short and within the search's limits, and correct
 //! Raft yields none.
 
-use raftarium::flaw::Flaw;
-use raftarium::lab::read;
-use raftarium::lab::search::{FaultKind, Find, SearchOrder, SearchReport, search};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::view::RoleKind;
-use raftarium::sim::{Goal, Moment, Recording, Timeline, World};
+use raftarium_instruments::search::{FaultKind, Find, SearchOrder, SearchReport, search};
+use raftarium_raft::flaw::Flaw;
+use raftarium_runs::document::read_request;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{Scenario, demonstrations};
+use raftarium_sim::view::RoleKind;
+use raftarium_sim::{Goal, Moment, Recording, Timeline, World};
 use serde_json::{Value, json};
 
 use crate::flaws::harm::promised;
@@ -20,7 +20,7 @@ fn order(recording: &Value) -> SearchOrder {
         "recording": recording, "from": { "events": 0, "at_us": 0 }, "seed": 1,
         "faults": faults.split(' ').collect::<Vec<_>>(), "faults_max": 12, "for_us": 10_000_000,
     });
-    read(&order.to_string()).unwrap()
+    read_request(&order.to_string()).unwrap()
 }
 
 fn in_world(scenario: Scenario) -> SearchOrder {
@@ -295,7 +295,7 @@ fn a_find_leaves_a_branch_with_later_actions_at_the_moment_of_the_order() {
     assert_eq!(within(&order, 50).find.unwrap().interventions, []);
     let at_us = order.recording.replay(20).unwrap().now_us();
     let later = json!([{ "after_events": 20, "at_us": at_us, "action": { "heal_all": {} } }]);
-    order.recording.interventions = read(&later.to_string()).unwrap();
+    order.recording.interventions = read_request(&later.to_string()).unwrap();
     let find = within(&order, 50).find.unwrap();
     assert_eq!(find.interventions[0].after_events, 10);
     assert!(replayed(&order, &find).view().leader.is_some());

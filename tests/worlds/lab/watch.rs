@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::history::{Explanation, History, Verdict};
-use raftarium::judge::run::{FaultKind, Outcome, Role, Run};
-use raftarium::lab::follow::{FollowOrder, Followed, Observer, Tracker};
-use raftarium::lab::properties::{Margin, Trials};
-use raftarium::lab::watch::answers::Listener;
-use raftarium::lab::watch::series::{INTERVALS_MAX, Sampler};
-use raftarium::raft::ReplicaId;
-use raftarium::sim::action::Action;
-use raftarium::sim::notice::{Notice, TraceEvent};
-use raftarium::sim::scenario::{Scenario, Shipped};
-use raftarium::sim::{Moment, Timeline, World};
+use raftarium_history::{Explanation, History, Verdict};
+use raftarium_instruments::follow::{FollowOrder, Followed, Observer, Tracker};
+use raftarium_instruments::properties::{Margin, Trials};
+use raftarium_instruments::watch::answers::Listener;
+use raftarium_instruments::watch::series::{INTERVALS_MAX, Sampler};
+use raftarium_judge::run::{FaultKind, Outcome, Role, Run};
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::scenario::{Scenario, Shipped};
+use raftarium_sim::{Moment, Timeline, World};
 
 fn shipped(name: &str) -> Scenario {
     Shipped::by_name(name).unwrap().scenario()
@@ -237,7 +237,7 @@ fn with_too_many_keys_to_remember_the_verdict_is_left_open() {
 
 #[test]
 fn the_earliest_contradiction_is_named_whatever_its_key() {
-    use raftarium::history::{Answer, Operation};
+    use raftarium_history::{Answer, Operation};
     let mut history = History::default();
     for (key, read) in [
         ("a", None),

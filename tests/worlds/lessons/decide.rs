@@ -1,9 +1,9 @@
 //! "Be a replica": each ruling agrees with what the real receiver does when the message arrives.
 
-use raftarium::lesson::{Lesson, RuleCase, Ruling};
-use raftarium::raft::flaw::Flaw;
-use raftarium::sim::view::{Endpoint, MessageKind};
-use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};
+use raftarium_raft::flaw::Flaw;
+use raftarium_runs::lesson::{Lesson, RuleCase, Ruling};
+use raftarium_sim::view::{Endpoint, MessageKind};
+use raftarium_sim::{SeekRequest, SeekTo, Timeline, World};
 
 use super::course;
 

@@ -1,13 +1,13 @@
 //! Tests exercises: each task of the lessons is an exercise, its solution is graded as solved, and nothing
 //! else is.
 
-use raftarium::document::Document;
-use raftarium::grading::Sheet;
-use raftarium::lesson::{Lesson, Task, grade, hand_in, is_exercise};
-use raftarium::link::{self, Shared, SharedView};
-use raftarium::raft::ReplicaId;
-use raftarium::sim::action::Action;
-use raftarium::sim::{Recording, SeekRequest, SeekTo, Timeline};
+use raftarium_grading::Sheet;
+use raftarium_raft::ReplicaId;
+use raftarium_runs::document::Document;
+use raftarium_runs::lesson::{Lesson, Task, grade, hand_in, is_exercise};
+use raftarium_runs::link::{self, Shared, SharedView};
+use raftarium_sim::action::Action;
+use raftarium_sim::{Recording, SeekRequest, SeekTo, Timeline};
 
 use super::{MAJORITY, course};
 

@@ -24,7 +24,7 @@
 //! - It has `happened`, and a `solution` that reaches the goal with the actions in `may`. Doing nothing must not reach
 //!   the goal.
 //! - At every pause, one of its `not_yet` cases must hold and say what is missing.
-//! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/features/guide/course/course.ts`
+//! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/features/guide/chapters/course.ts`
 //!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes every first move, and tries to win after each
 //!   dead end.
 
@@ -43,17 +43,17 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use raftarium::document::Document;
-use raftarium::lesson::{Lesson, Step, Task};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{Shipped, demonstrations};
-use raftarium::sim::view::MessageKind;
-use raftarium::sim::{Goal, GoalView, Moment, SeekRequest, SeekTo, Timeline, World, scenario};
+use raftarium_runs::document::Document;
+use raftarium_runs::lesson::{Lesson, Step, Task};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{Shipped, demonstrations};
+use raftarium_sim::view::MessageKind;
+use raftarium_sim::{Goal, GoalView, Moment, SeekRequest, SeekTo, Timeline, World, scenario};
 use serde_json::Value;
 
-/// Returns the path and the text of each JSON file in a folder of `src/lesson`.
+/// Returns the path and the text of each JSON file in a folder of `src/runs/lesson`.
 fn files(folder: &str) -> Vec<(PathBuf, String)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/lesson");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/runs/lesson");
     let entries = fs::read_dir(root.join(folder)).expect("the folder is there");
     let mut files: Vec<PathBuf> = entries
         .map(|it| it.expect("it can be listed").path())

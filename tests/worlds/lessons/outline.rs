@@ -5,7 +5,7 @@ use serde::de::IgnoredAny;
 
 use super::files;
 
-/// A file of `src/lesson/course`, without the contents of its parts.
+/// A file of `src/runs/lesson/chapters`, without the contents of its parts.
 #[derive(Deserialize)]
 struct Outline {
     parts: Vec<IgnoredAny>,

@@ -1,13 +1,13 @@
 //! Checks that the picture of each step can show its text: the step names things that exist at its moment, the text is
 //! short, and the cluster is small.
 
-use raftarium::lesson::{Lesson, Pane, Step, Subject, Task};
-use raftarium::raft::kv::ClientId;
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::Party;
-use raftarium::sim::view::Endpoint;
-use raftarium::sim::view::trace::TraceEvent;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};
+use raftarium_raft::kv::ClientId;
+use raftarium_runs::lesson::{Lesson, Pane, Step, Subject, Task};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Party;
+use raftarium_sim::view::Endpoint;
+use raftarium_sim::view::trace::TraceEvent;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline, World};
 use serde_json::Value;
 
 use super::{Faults, at_step, check, files, play};

@@ -1,9 +1,9 @@
 //! Sheets: exercises with several tasks, one code, and points for each task.
 
-use raftarium::lesson::{Lesson, Replayed, Replayer, hand_in, join_codes, seed_of_number};
-use raftarium::link;
-use raftarium::sim::action::Action;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline};
+use raftarium_runs::lesson::{Lesson, Replayed, Replayer, hand_in, join_codes, seed_of_number};
+use raftarium_runs::link;
+use raftarium_sim::action::Action;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline};
 
 const SHEET: &str = r#"{
   "title": "Two tasks",

@@ -1,14 +1,14 @@
 //! Exercises whose runs have further rules, such as those that continue a story.
 
-use raftarium::document::Document;
-use raftarium::grading::{Grading, GradingOptions};
-use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
-use raftarium::lesson::{Lesson, Replayer, grade, hand_in, join_codes};
-use raftarium::link::{self, Shared, SharedView};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::Rules;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline};
-use raftarium::story::{Bugs, take_over};
+use raftarium_figures::story::{Bugs, take_over};
+use raftarium_grading::{Grading, GradingOptions};
+use raftarium_runs::document::Document;
+use raftarium_runs::lesson::foresight::{AttemptSoFar, LookAhead};
+use raftarium_runs::lesson::{Lesson, Replayer, grade, hand_in, join_codes};
+use raftarium_runs::link::{self, Shared, SharedView};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Rules;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline};
 use serde_json::{Value, json};
 
 /// S1 has the longest log, but lacks the committed entry. Only a bug lets it win.

@@ -1,10 +1,10 @@
 use std::collections::BTreeMap;
 
-use raftarium::kv::Operation;
-use raftarium::raft::ReplicaId;
-use raftarium::rng::Pcg32;
-use raftarium::sim::action::{Action, Target};
-use raftarium::sim::{
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::{
     BranchId, Intervention, Recording, SeekRequest, SeekTo, Timeline, TimelineError,
 };
 
@@ -269,7 +269,7 @@ fn there_are_as_many_branches_as_there_may_be_and_no_more() {
         },
         reads: None,
     };
-    for number in 1..raftarium::sim::BRANCHES_MAX {
+    for number in 1..raftarium_sim::BRANCHES_MAX {
         timeline.rewind(200).unwrap();
         timeline.apply(ask(number)).unwrap();
         // Repeating the same action follows the existing branch.

@@ -1,6 +1,6 @@
 //! Measures the cost of seeks in replayed events, never in time.
 
-use raftarium::sim::{SeekRequest, SeekTo, Timeline};
+use raftarium_sim::{SeekRequest, SeekTo, Timeline};
 
 use super::{busy, dice, run};
 

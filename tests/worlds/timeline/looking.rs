@@ -1,12 +1,13 @@
-use raftarium::raft::ReplicaId;
-use raftarium::sim::action::Action;
-use raftarium::sim::notice::{Notice, TraceEvent};
-use raftarium::sim::scenario::Shipped;
-use raftarium::sim::view::{Endpoint, RoleKind, Status};
-use raftarium::sim::{MarkKind, SeekRequest, SeekTo, Timeline, World};
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::scenario::Shipped;
+use raftarium_sim::view::{Endpoint, RoleKind, Status};
+use raftarium_sim::{MarkKind, SeekRequest, SeekTo, Timeline, World};
 
 use super::{busy, dice, in_slices, run, straight};
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::seeds;
 
 fn is_election(notice: &Notice) -> bool {
     matches!(
@@ -193,7 +194,7 @@ fn an_overview_counts_everything_once() {
                 .overview(timeline.shown(), 0, end_us + 1, buckets)
                 .unwrap();
             assert_eq!(overview.buckets.len(), buckets);
-            let sum = |of: fn(&raftarium::sim::Bucket) -> u32| -> u32 {
+            let sum = |of: fn(&raftarium_sim::Bucket) -> u32| -> u32 {
                 overview.buckets.iter().map(of).sum()
             };
             assert_eq!(

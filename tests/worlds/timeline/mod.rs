@@ -10,10 +10,10 @@ mod counts;
 mod looking;
 mod seeking;
 
-use raftarium::rng::Pcg32;
-use raftarium::sim::notice::Notice;
-use raftarium::sim::scenario::{Scenario, Workload};
-use raftarium::sim::{Due, Moment, Recording, Seek, SeekProgress, Timeline, World};
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::notice::Notice;
+use raftarium_sim::scenario::{Scenario, Workload};
+use raftarium_sim::{Due, Moment, Recording, Seek, SeekProgress, Timeline, World};
 
 fn dice(seed: u64) -> Pcg32 {
     Pcg32::fork(seed, "timeline", 0)

@@ -1,9 +1,10 @@
-use raftarium::raft::NUMBER_MAX;
-use raftarium::sim::scenario::Scenario;
-use raftarium::sim::{Moment, SeekRequest, SeekTo, Timeline};
+use raftarium_raft::NUMBER_MAX;
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::{Moment, SeekRequest, SeekTo, Timeline};
 
 use super::{assert_recent, busy, dice, in_slices, moment, run, straight};
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::seeds;
 
 /// Uses the adversary's worlds, with all of its faults.
 #[test]
@@ -151,7 +152,7 @@ fn the_end_is_what_was_last_seen_and_nothing_more() {
 /// JavaScript cannot represent integers above 2^53 − 1 exactly.
 #[test]
 fn how_much_is_left_is_always_a_number_that_programs_can_hold() {
-    use raftarium::sim::MarkKind::{Commit, Election, Fault, Message, Violation};
+    use raftarium_sim::MarkKind::{Commit, Election, Fault, Message, Violation};
     let kinds = [Election, Commit, Fault, Violation, Message].map(SeekTo::Next);
     let far = [SeekTo::TimeUs(NUMBER_MAX), SeekTo::Events(NUMBER_MAX)];
     for to in kinds.into_iter().chain(far) {

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::raft::ReplicaId;
-use raftarium::sim::Timeline;
-use raftarium::sim::view::{ReplicaView, RoleKind, Status, View};
-use raftarium::sim::why::Question;
+use raftarium_raft::ReplicaId;
+use raftarium_sim::Timeline;
+use raftarium_sim::view::{ReplicaView, RoleKind, Status, View};
+use raftarium_sim::why::Question;
 
 use super::english::{AskTimeline, Why};
 use super::{OLD_REPORT, questions};

@@ -1,10 +1,10 @@
 //! Spells out explanations in English, so that the tests can read their claims.
 
-use raftarium::raft::Decision;
-use raftarium::sim::causality::{CausalGraph, Trail};
-use raftarium::sim::why::{Explanation, Question};
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::Decision;
 use raftarium_sentence::Text;
+use raftarium_sim::causality::{CausalGraph, Trail};
+use raftarium_sim::why::{Explanation, Question};
+use raftarium_sim::{Timeline, World};
 
 /// An [`Explanation`] in English.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,11 +1,10 @@
 //! Checks the answers about entries against the commit rule, and against what happens next.
 
-use raftarium::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
-use raftarium::sim::scenario::Shipped;
-use raftarium::sim::view::RoleKind;
-use raftarium::sim::view::Status;
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::{CommitDecision, Decision, LogIndex, ReplicaId};
+use raftarium_sim::scenario::Shipped;
+use raftarium_sim::view::{RoleKind, Status};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, World};
 
 use super::english::{AskWorld, Why};
 use crate::life;

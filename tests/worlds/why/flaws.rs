@@ -1,14 +1,14 @@
 //! Checks that with each flaw, the answers report the broken rule where it makes a difference, and that
 //! without the flaw they never do.
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::{CommitDecision, CorrectDecision, Decision, LogIndex, ReplicaId, Term};
-use raftarium::sim::action::Action;
-use raftarium::sim::causality::What;
-use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::view::{Endpoint, MessageKind, RoleKind};
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::{CommitDecision, CorrectDecision, Decision, LogIndex, ReplicaId, Term};
+use raftarium_sim::action::Action;
+use raftarium_sim::causality::What;
+use raftarium_sim::scenario::{Scenario, demonstrations};
+use raftarium_sim::view::{Endpoint, MessageKind, RoleKind};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, World};
 
 use super::english::{AskTimeline, AskWorld, Why};
 use super::traced;

@@ -14,13 +14,13 @@ mod shipped;
 mod translation;
 mod truth;
 
-use raftarium::kv::ClientId;
-use raftarium::raft::{Decision, ElectionDecision, LogIndex, OlderTermDecision, ReplicaId};
-use raftarium::sim::action::{Action, MessageId};
-use raftarium::sim::causality::{HappeningId, MessageSummary, Outcome, What};
-use raftarium::sim::view::{Endpoint, MessageKind, Status};
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, Tracing, World};
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{Decision, ElectionDecision, LogIndex, OlderTermDecision, ReplicaId};
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::causality::{HappeningId, MessageSummary, Outcome, What};
+use raftarium_sim::view::{Endpoint, MessageKind, Status};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, Tracing, World};
 
 use self::english::{AskTimeline, AskWorld};
 use crate::life;
@@ -107,7 +107,7 @@ fn every_question_has_an_answer_at_any_moment_of_random_worlds() {
         }
     }
     assert!(has_few_seeds() || asked > 10_000, "{asked}");
-    let world = World::new(raftarium::sim::scenario::Scenario::default(), 1);
+    let world = World::new(raftarium_sim::scenario::Scenario::default(), 1);
     let nobody = Question::Replica {
         replica: ReplicaId(99),
     };

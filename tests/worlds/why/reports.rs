@@ -1,11 +1,11 @@
 //! Recreates questions that people asked about their own Raft. Each answer must name the cause that they were
 //! looking for.
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::ReplicaId;
-use raftarium::sim::scenario::{Scenario, demonstrations};
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::scenario::{Scenario, demonstrations};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, World};
 
 use super::english::{AskTimeline, Why};
 

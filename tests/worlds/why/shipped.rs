@@ -6,12 +6,11 @@
 //! UPDATE_PINS=1 cargo test --test worlds why::shipped
 //! ```
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::scenario::{Scenario, Shipped, shipped};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, World};
 use serde::{Deserialize, Serialize};
-
-use raftarium::raft::ReplicaId;
-use raftarium::sim::scenario::{Scenario, Shipped, shipped};
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, World};
 
 use super::english::{AskTimeline, AskWorld};
 use crate::pins::assert_pinned;

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::flaw::Flaw;
-use raftarium::raft::variant::Variant;
-use raftarium::sim::Timeline;
-use raftarium::sim::property::WATCHED;
-use raftarium::sim::scenario::{RuleName, demonstrations};
-use raftarium::sim::why::Question;
+use raftarium_raft::flaw::Flaw;
 use raftarium_raft::source::cited;
+use raftarium_raft::variant::Variant;
+use raftarium_sim::Timeline;
+use raftarium_sim::property::WATCHED;
+use raftarium_sim::scenario::{RuleName, demonstrations};
+use raftarium_sim::why::Question;
 use serde_json::{Value, json};
 
 use super::questions;

@@ -42,7 +42,7 @@ export function sectionOf(/** @type {string} */ key) {
 
 /** The parts overlap, so that each reader needs one request. */
 export function parts(/** @type {Message[]} */ all) {
-  const { title } = read("src/lesson/course/01.json");
+  const { title } = read("src/runs/lesson/chapters/01.json");
   const isOfPage = (/** @type {Message} */ { key, english }) =>
     key
       ? ["page", "opening"].includes(subjectOf(key)) || BORROWED.includes(key)

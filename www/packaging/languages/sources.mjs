@@ -17,15 +17,15 @@ export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** A package can be published only if it holds its own sentences. */
 const CATALOGUE = ["src/text/en", "src/raft/text/en", "src/sim/text/en"];
-const STAGES = "src/judge/text/en/stages";
-const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/scenarios"];
+const STAGES = "src/extras/judge/text/en/stages";
+const CONTENT = ["src/runs/lesson/chapters", "src/sim/scenario/shipped", "src/runs/lesson/scenarios"];
 /** The fields of lessons and scenarios that a learner reads. */
 const CONTENT_FIELDS = [
   ...["title", "about", "lines", "section", "thesis", "say", "watch", "watch_task", "regions"],
   ...["hints", "why", "happened", "learned", "without", "with", "good", "bad", "head"],
 ];
 
-const STORIES = "src/story/examples";
+const STORIES = "src/extras/figures/story/examples";
 /** The core writes these titles into recordings, so the page meets them as content. */
 const RECORDED = ["figure.title", "figure.title_without_no_ops", "narration.title"];
 

@@ -36,7 +36,7 @@ async function openLive(page: Page): Promise<Diagram> {
 
 async function openReport(page: Page): Promise<Diagram> {
   const viewer = readFileSync(
-    new URL("../../../src/cli/judge/viewer.html", import.meta.url),
+    new URL("../../../src/cli/programs/judge/viewer.html", import.meta.url),
     "utf8",
   );
   const file = test.info().outputPath("report.html");

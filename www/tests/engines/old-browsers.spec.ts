@@ -47,7 +47,7 @@ test("the site gives the reason even if its main script can't be parsed", async 
 
 test("a saved report explains that the browser is too old", async ({ page }) => {
   await page.addInitScript(OLD["Safari 17.4"]);
-  await page.goto(new URL("src/cli/judge/viewer.html", ROOT).href);
+  await page.goto(new URL("src/cli/programs/judge/viewer.html", ROOT).href);
   await expect(page.getByRole("status")).toHaveText(words.too_old);
 });
 

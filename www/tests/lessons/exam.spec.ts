@@ -1,8 +1,8 @@
 /** The exam's result belongs to one sitting, and is final only when that sitting is complete. */
 import { readFileSync } from "node:fs";
 import { askedIn, peopleIn, rightIn } from "../../src/features/grading/class.js";
-import { EXAM } from "../../src/features/guide/course/course.js";
-import { Progress } from "../../src/features/guide/course/progress.js";
+import { EXAM } from "../../src/features/guide/chapters/course.js";
+import { Progress } from "../../src/features/guide/chapters/progress.js";
 import { examPage, examStatus } from "../../src/features/guide/pages/exam.js";
 import { questionOf } from "../../src/features/guide/state.js";
 import { expect, test } from "../cluster.js";

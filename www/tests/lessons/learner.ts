@@ -6,7 +6,7 @@ import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { PERSON } from "../../src/base/wasm/person.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { withGuide } from "../../src/features/guide/controller.js";
-import { destinationIn } from "../../src/features/guide/course/course.js";
+import { destinationIn } from "../../src/features/guide/chapters/course.js";
 import type { GuideState } from "../../src/features/guide/guide-state.js";
 import { offeredIn } from "../../src/features/guide/offered.js";
 import { feedback, turn } from "../../src/features/guide/panel/feedback.js";

@@ -2,8 +2,8 @@
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import stage from "../../../src/text/en/stage.json" with { type: "json" };
-import { EXAM, placeText } from "../../src/features/guide/course/course.js";
-import { questionsAsked } from "../../src/features/guide/course/outline.js";
+import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
+import { questionsAsked } from "../../src/features/guide/chapters/outline.js";
 import { factsOf } from "../../src/features/guide/stage/facts.js";
 import { answersAtOnce } from "../../src/features/guide/state.js";
 import { watchText } from "../../src/features/guide/watch.js";

@@ -30,7 +30,7 @@ async function textsAt(
   step = 1,
 ): Promise<string[]> {
   const name = lesson > 10 ? "exam" : `${lesson}`.padStart(2, "0");
-  const file = new URL(`../../../src/lesson/course/${name}.json`, import.meta.url);
+  const file = new URL(`../../../src/runs/lesson/chapters/${name}.json`, import.meta.url);
   const { parts }: { parts: Part[] } = JSON.parse(readFileSync(file, "utf8"));
   const part = parts.findIndex(
     typeof wanted === "string" ? ({ title }) => title === wanted : wanted,

@@ -5,10 +5,10 @@ import {
   EXAM,
   placeText,
   type Stop,
-} from "../../src/features/guide/course/course.js";
+} from "../../src/features/guide/chapters/course.js";
 import type { Step, Task } from "../../src/features/guide/guide-state.js";
 
-const LESSONS = new URL("../../../src/lesson/", import.meta.url);
+const LESSONS = new URL("../../../src/runs/lesson/", import.meta.url);
 const read = (path: string) => JSON.parse(readFileSync(new URL(path, LESSONS), "utf8"));
 
 /** The ten lessons and the exam. */

@@ -1,8 +1,8 @@
 /** The guide's decisions that need no browser: fairness, the words for moves, shuffling, and saved progress. */
 import { expect, test } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
-import { destinationIn, pageIn } from "../../src/features/guide/course/course.js";
-import { Progress, savedIn } from "../../src/features/guide/course/progress.js";
+import { destinationIn, pageIn } from "../../src/features/guide/chapters/course.js";
+import { Progress, savedIn } from "../../src/features/guide/chapters/progress.js";
 import { earlyMiss, isSameMove } from "../../src/features/guide/fairness.js";
 import type { Task } from "../../src/features/guide/guide-state.js";
 import { solutionText } from "../../src/features/guide/moves.js";

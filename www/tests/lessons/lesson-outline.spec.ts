@@ -1,6 +1,6 @@
 /** The length and the rhythm of the lessons. */
-import { EXAM } from "../../src/features/guide/course/course.js";
-import { sectionsOf } from "../../src/features/guide/course/outline.js";
+import { EXAM } from "../../src/features/guide/chapters/course.js";
+import { sectionsOf } from "../../src/features/guide/chapters/outline.js";
 import { expect, test } from "../cluster.js";
 import { CHAPTERS, scenarioSteps, TASKS } from "./lesson-files.js";
 import { openScreen, press } from "./lesson-screens.js";

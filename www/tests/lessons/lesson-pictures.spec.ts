@@ -16,7 +16,7 @@ import { EVERY_SIZE } from "../wide.js";
 import { openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
-const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
+const COURSE = new URL("../../../src/runs/lesson/chapters/", import.meta.url);
 /** A small phone has the least room, and shows every lesson. The other screens each show every third. */
 const SCREENS = [
   { viewport: { width: 1280, height: 800 }, tag: ["@all", "@wide"], turns: [0] },

@@ -4,7 +4,7 @@ import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
 import { randomFrom } from "../../src/features/authoring/logs/practice.js";
-import { EXAM } from "../../src/features/guide/course/course.js";
+import { EXAM } from "../../src/features/guide/chapters/course.js";
 import { isSameMove } from "../../src/features/guide/fairness.js";
 import { applies } from "../../src/features/guide/standing.js";
 import { goOn, inCopy } from "../../src/model/core/world/copies.js";

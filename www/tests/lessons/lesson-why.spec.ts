@@ -1,7 +1,7 @@
 /** "Why?" inside the lessons, and the questions that it offers about entries. */
 
 import type { Locator, Page } from "@playwright/test";
-import { EXAM } from "../../src/features/guide/course/course.js";
+import { EXAM } from "../../src/features/guide/chapters/course.js";
 import type { GuideState } from "../../src/features/guide/guide-state.js";
 import { offersWhy } from "../../src/features/guide/panel/offers-why.js";
 import { violations } from "../access/axe.js";

@@ -1,6 +1,6 @@
 /** The words and the stamp of a step follow its picture. */
 
-import { EXAM, placeText } from "../../src/features/guide/course/course.js";
+import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
 import { harmShown } from "../../src/features/guide/stage/step-picture.js";
 import { expect, test } from "../cluster.js";
 import { type Learner, withLearner } from "./learner.js";

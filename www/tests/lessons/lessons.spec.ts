@@ -1,7 +1,7 @@
 /** The course in the page: its arc from the first visit to the exam's result, and a task of each kind. */
 
 import type { Locator } from "@playwright/test";
-import { EXAM } from "../../src/features/guide/course/course.js";
+import { EXAM } from "../../src/features/guide/chapters/course.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { put, withLearner } from "./learner.js";

@@ -399,7 +399,7 @@ test("a log and a store each show leaders, losses and the failure", async ({ pag
     ["[webkitdirectory]", "store", /old answer.*n1, term 2.*n0 → n1: the link was cut/s],
   ] as const) {
     const path = fileURLToPath(
-      new URL(`../../../src/import/tests/readers/files/${name}`, import.meta.url),
+      new URL(`../../../src/extras/import/tests/readers/files/${name}`, import.meta.url),
     );
     await page.locator(`.ways ${field}`).setInputFiles(path);
     await expect(report).toContainText(said);
@@ -411,7 +411,7 @@ test("a test's page and its output are one run, dropped one after the other", as
   await button(page, "Choose logs").waitFor();
   const Annotations = [{ Tag: "$ Failure", Start: 0, End: 9, Description: "partition = [0] [1]" }];
   const html = `<script>const data = ${JSON.stringify({ Partitions: [], Annotations })}</script>`;
-  const output = read("../../../src/import/tests/readers/files/raft.log").replace(
+  const output = read("../../../src/extras/import/tests/readers/files/raft.log").replace(
     "--- FAIL",
     "info: wrote visualization to /tmp/porcupine-123456.html\n--- FAIL",
   );

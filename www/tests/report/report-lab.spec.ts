@@ -71,7 +71,7 @@ test(
   { tag: "@journey" },
   async ({ page }, info) => {
     const viewer = readFileSync(
-      new URL("../../../src/cli/judge/viewer.html", import.meta.url),
+      new URL("../../../src/cli/programs/judge/viewer.html", import.meta.url),
       "utf8",
     );
     const file = info.outputPath("report.html");

@@ -10,7 +10,7 @@ import { expect, test } from "../cluster.js";
 import { longRun } from "../long-run.mjs";
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-const VIEWER = read("../../../src/cli/judge/viewer.html");
+const VIEWER = read("../../../src/cli/programs/judge/viewer.html");
 /** A saved run, which every later version has to open. */
 const SAVED: Run & { failure: Failure } = JSON.parse(
   read("../../../tests/saved/judged/old-answer.json"),

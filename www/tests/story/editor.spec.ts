@@ -10,7 +10,7 @@ import { call, expect, ready, test } from "../cluster.js";
 import { Driver } from "../driver.js";
 
 const STORY = "replicas: A B C\nA wins\n> A leads.\nB crashes\n> B is <b>down</b>.";
-const EXAMPLES = new URL("../../../src/story/examples", import.meta.url);
+const EXAMPLES = new URL("../../../src/extras/figures/story/examples", import.meta.url);
 
 const field = (page: Page) => page.getByLabel("The story or the table of logs");
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();

@@ -51,8 +51,8 @@ pub(super) fn lint_go() -> Commands {
     /// The folders whose Go code builds by itself.
     const MODULES: [&str; 4] = [
         "src/cli/new/go",
-        "src/cli/judge/mit/go",
-        "src/cli/virtual_time/check",
+        "src/cli/programs/judge/mit/go",
+        "src/cli/programs/virtual_time/check",
         "tests/commands_and_files/go_test/cases",
     ];
     // The status of `gofmt -l` is 0 even if it lists files.
@@ -108,11 +108,10 @@ pub(super) fn types() -> Vec<Command> {
     [".", "tests", "packaging/split"].map(tsc).into()
 }
 
-/// Leaves out the project that imports the light modules, which only the optimised build has.
 pub(super) fn types_dev() -> Commands {
     setup::node_packages()?;
     build::development_wasm()?;
-    Ok([".", "tests"].map(tsc).into())
+    Ok(types())
 }
 
 fn tsc(project: &str) -> Command {
@@ -297,8 +296,7 @@ fn wasm_pack(browser: &[&str]) -> Result<Command, Failure> {
     command
         .args(["test", "--headless", "--mode", "no-install"])
         .args(browser)
-        // The shipped modules are compiled with this feature, so the tests reuse their libraries.
-        .args(["--", "--locked", "--features", "raftarium/adapters"]);
+        .args(["--", "--locked"]);
     build::SHIPPED.configure(&mut command)?;
     Ok(command)
 }

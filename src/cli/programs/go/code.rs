@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::{is_of_name, tokens};
 
 /// A Go file with its tokens.
-pub(in crate::cli) struct Code<'a> {
+pub(crate) struct Code<'a> {
     text: &'a str,
     places: Vec<Range<usize>>,
     words: Vec<&'a str>,
@@ -31,7 +31,7 @@ impl Function<'_> {
 }
 
 impl<'a> Code<'a> {
-    pub(in crate::cli) fn new(text: &'a str) -> Self {
+    pub(crate) fn new(text: &'a str) -> Self {
         let places: Vec<_> = tokens(text).collect();
         let words = places.iter().map(|place| &text[place.clone()]).collect();
         Self {
@@ -41,12 +41,12 @@ impl<'a> Code<'a> {
         }
     }
 
-    pub(in crate::cli) fn package(&self) -> &'a str {
+    pub(crate) fn package(&self) -> &'a str {
         self.words.get(1).copied().unwrap_or_default()
     }
 
     /// Returns the paths of the imported packages.
-    pub(in crate::cli) fn imports(&self) -> Vec<&'a str> {
+    pub(crate) fn imports(&self) -> Vec<&'a str> {
         let is_head = |word: &&&str| !matches!(**word, "const" | "func" | "type" | "var");
         let head = self.words.iter().take_while(is_head);
         head.filter_map(|word| word.strip_prefix(['"', '`'])?.strip_suffix(['"', '`']))
@@ -54,7 +54,7 @@ impl<'a> Code<'a> {
     }
 
     /// Returns the names of the functions and methods.
-    pub(in crate::cli) fn functions(&self) -> Vec<&'a str> {
+    pub(crate) fn functions(&self) -> Vec<&'a str> {
         let name = |index: usize| match self.words[index..] {
             ["func", "(", ref rest @ ..] => {
                 rest.iter().skip_while(|word| **word != ")").nth(1).copied()
@@ -66,7 +66,7 @@ impl<'a> Code<'a> {
     }
 
     /// Returns the name and the line of each package variable.
-    pub(in crate::cli) fn variables(&self) -> Vec<(&'a str, usize)> {
+    pub(crate) fn variables(&self) -> Vec<(&'a str, usize)> {
         let lists = |index: usize| match self.words[index..] {
             ["var", "(", ..] => self.statements(index + 2),
             ["var", _, ..] => vec![index + 1],
@@ -85,7 +85,7 @@ impl<'a> Code<'a> {
     }
 
     /// Replaces each occurrence of the tokens of `old`, and keeps the line numbers. Returns `None` if there is none.
-    pub(in crate::cli) fn replace(&self, old: &str, new: &str) -> Option<String> {
+    pub(crate) fn replace(&self, old: &str, new: &str) -> Option<String> {
         let old = Code::new(old).words;
         let (mut edited, mut copied) = (String::new(), 0);
         for (index, words) in self.words.windows(old.len()).enumerate() {
@@ -105,7 +105,7 @@ impl<'a> Code<'a> {
     }
 
     /// True if the file has the tokens of `code`.
-    pub(in crate::cli) fn contains(&self, code: &str) -> bool {
+    pub(crate) fn contains(&self, code: &str) -> bool {
         let wanted = Code::new(code).words;
         self.words
             .windows(wanted.len())
@@ -114,19 +114,14 @@ impl<'a> Code<'a> {
 
     /// Inserts statements at the start of a method of the type `receiver`, or of a function if that is empty. In
     /// them, `$0` is the receiver and `$1` the first parameter. Returns `None` if the file has no such function.
-    pub(in crate::cli) fn prepend(
-        &self,
-        receiver: &str,
-        name: &str,
-        statements: &str,
-    ) -> Option<String> {
+    pub(crate) fn prepend(&self, receiver: &str, name: &str, statements: &str) -> Option<String> {
         let function = self.function(receiver, name)?;
         let (before, after) = self.text.split_at(self.places[function.body].end);
         Some([before, &function.fill(statements), after].concat())
     }
 
     /// Gives a function a new body, in which `$call` calls the old one. The rest is as for [`Self::prepend`].
-    pub(in crate::cli) fn wrap(&self, receiver: &str, name: &str, body: &str) -> Option<String> {
+    pub(crate) fn wrap(&self, receiver: &str, name: &str, body: &str) -> Option<String> {
         let function = self.function(receiver, name)?;
         let (before, after) = self.text.split_at(self.places[function.name].start);
         let signature =
@@ -141,7 +136,7 @@ impl<'a> Code<'a> {
     }
 
     /// Replaces each statement such as `a.b.method()` with `template`, in which `$0` is `a.b` and `$call` the statement.
-    pub(in crate::cli) fn surround(&self, method: &str, template: &str) -> String {
+    pub(crate) fn surround(&self, method: &str, template: &str) -> String {
         let (mut edited, mut copied) = (String::new(), 0);
         for (last, words) in self.words.windows(6).enumerate() {
             if words[1..5] != [".", method, "(", ")"] {

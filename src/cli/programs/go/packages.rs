@@ -11,7 +11,7 @@ const NAMES_MAX: usize = 10;
 
 /// The reason why a folder does not lead to one package.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-pub(in crate::cli) enum SearchError {
+pub(crate) enum SearchError {
     #[error("there is no such package, here or below")]
     Missing,
     #[error("name one of them: {}", .0.join(", "))]
@@ -21,7 +21,7 @@ pub(in crate::cli) enum SearchError {
 }
 
 /// Returns the only folder at or below `top` that `is_wanted`, or else the lab's Raft. Messages call `top` `shown`.
-pub(in crate::cli) fn find(
+pub(crate) fn find(
     top: &Path,
     shown: &Path,
     is_wanted: impl Fn(&Path) -> bool,
@@ -61,7 +61,7 @@ pub(in crate::cli) fn find(
 }
 
 /// Returns the files that Go may read to build a package at or below `path`: those of its whole module.
-pub(in crate::cli) fn sources(path: &Path) -> Vec<PathBuf> {
+pub(crate) fn sources(path: &Path) -> Vec<PathBuf> {
     let path = fs::canonicalize(path).unwrap_or_default();
     let module = path
         .ancestors()

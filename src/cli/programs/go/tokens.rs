@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 /// True for the characters of names, keywords and numbers.
-pub(in crate::cli) fn is_of_name(character: char) -> bool {
+pub(crate) fn is_of_name(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
 /// Returns the byte ranges of the words, literals and punctuation characters, without comments. A literal or a
 /// comment that is not closed ends the tokens; the compiler will report it.
-pub(in crate::cli) fn tokens(text: &str) -> impl Iterator<Item = Range<usize>> {
+pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
     std::iter::from_fn(move || {
         loop {

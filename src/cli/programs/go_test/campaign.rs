@@ -13,8 +13,8 @@ use super::runner::{Outcome, Run, Runner, SLOWDOWN};
 use super::selection::Selected;
 use super::summary::{Example, Summary};
 use super::{Options, explanation, text};
-use crate::cli::virtual_time::{Event, Stop};
-use crate::cli::work;
+use crate::programs::virtual_time::{Event, Stop};
+use crate::work;
 
 /// The runs of one command.
 pub(super) struct Campaign<'a> {

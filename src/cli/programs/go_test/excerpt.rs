@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::paths::Paths;
-use crate::cli::virtual_time::{Event, Report};
+use crate::programs::virtual_time::{Event, Report};
 
 const LINES_MAX: usize = 6;
 /// The number of lines of a panic that are searched for the program's own files.

@@ -8,7 +8,7 @@ use super::daemons::sharing;
 use super::paths::Paths;
 use super::runner::{Run, Runner};
 use super::text::{OUTSIDE, seconds};
-use crate::cli::virtual_time::{Distortion, Event, Report, Stop};
+use crate::programs::virtual_time::{Distortion, Event, Report, Stop};
 
 /// The maximum numbers of groups of goroutines that are shown, and of lines for each group.
 const GROUPS_MAX: usize = 8;

@@ -30,18 +30,18 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-use clap::Args;
-
-use super::go::packages;
-use super::judge::quoted;
-use super::output::{self, Force, Format, Output};
-use super::virtual_time::{self, Machine, Overlay, PROCESSOR_SECONDS};
-use super::{CliError, Exit, SEED_MAX, number_in, seeds, signals, write_json};
 use campaign::Campaign;
+use clap::Args;
 use contents::Contents;
 use package::Builder;
 use runner::{Run, Runner};
 use summary::{Row, Summary};
+
+use super::go::packages;
+use super::judge::quoted;
+use super::virtual_time::{self, Machine, Overlay, PROCESSOR_SECONDS};
+use crate::output::{self, Force, Format, Output};
+use crate::{CliError, Exit, SEED_MAX, number_in, seeds, signals, write_json};
 
 const SEEDS_MAX: u64 = 1_000_000;
 const SLOWDOWN_MAX: u64 = 1_000;
@@ -53,7 +53,7 @@ const REAL_SECONDS: u64 = 600;
 const TIMEOUT_SECONDS_MAX: u64 = 1_000_000;
 
 #[derive(Args)]
-pub(super) struct Options {
+pub(crate) struct Options {
     /// The package whose tests run. The folder of a whole lab means its Raft.
     #[arg(default_value = ".")]
     folder: PathBuf,
@@ -99,7 +99,7 @@ pub(super) struct Options {
     json: bool,
 }
 
-pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+pub(crate) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let folder =
         package::find(&options.folder).map_err(|cause| CliError::file(&options.folder, cause))?;
     let stop = signals::interrupt()?;

@@ -11,9 +11,9 @@ use serde::Deserialize;
 use super::daemons::Lab;
 use super::paths::Paths;
 use super::settings::{Ignored, Settings};
-use crate::cli::files;
-use crate::cli::go::packages::{self, SearchError};
-use crate::cli::virtual_time::{Overlay, Program, go, output_of};
+use crate::files;
+use crate::programs::go::packages::{self, SearchError};
+use crate::programs::virtual_time::{Overlay, Program, go, output_of};
 
 /// The built tests of a package.
 pub(super) struct Built {

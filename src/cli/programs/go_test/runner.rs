@@ -15,7 +15,7 @@ use super::excerpt::Excerpt;
 use super::paths::Paths;
 use super::races::{self, Race};
 use super::selection::Selected;
-use crate::cli::virtual_time::{
+use crate::programs::virtual_time::{
     Distortion, Event, Machine, Program, Report, Stop, temporary_folder,
 };
 

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::Serialize;
 
-use crate::cli::virtual_time::{Toolchain, go, output_of};
+use crate::programs::virtual_time::{Toolchain, go, output_of};
 
 /// A setting or a file that `go test` would use, but that the build leaves out.
 #[derive(Debug, PartialEq, Eq, Serialize)]

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use raftarium::judge::failure::Failure;
+use raftarium_judge::failure::Failure;
 use serde::{Serialize, Serializer};
 
 use super::races::Race;
 use super::runner::{Obstacle, Outcome, Run};
 use super::settings::Ignored;
-use crate::cli::Exit;
-use crate::cli::virtual_time::Stop;
+use crate::Exit;
+use crate::programs::virtual_time::Stop;
 
 /// The maximum number of runs that are explained. An unfinished solution fails every test.
 pub(super) const EXAMPLES_MAX: usize = 5;

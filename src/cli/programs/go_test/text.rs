@@ -10,8 +10,8 @@ use super::recording;
 use super::runner::{Obstacle, Run, SLOWDOWN};
 use super::settings::Ignored;
 use super::summary::{Diagnosis, EXAMPLES_MAX, FoundRace, Summary, Written};
-use crate::cli::Exit;
-use crate::cli::judge::quoted;
+use crate::Exit;
+use crate::programs::judge::quoted;
 
 pub(super) const OUTSIDE: &str = "the tests use processes, sockets, pipes or signals, which virtual time does not cover, so they need `go test`";
 

@@ -3,10 +3,10 @@
 use std::ffi::OsString;
 use std::io;
 
-use raftarium::judge::evidence::Finding;
-use raftarium::judge::mit::Watch;
-use raftarium::judge::stages::Stage;
-use raftarium::judge::{Run, Settings};
+use raftarium_judge::evidence::Finding;
+use raftarium_judge::mit::Watch;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::{Run, Settings};
 
 /// The clock of an adapter's runs.
 #[derive(PartialEq, Eq)]

@@ -5,12 +5,11 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Instant;
 
-use raftarium::judge::compare::first_difference;
-use raftarium::judge::failure::{Cause, Kind};
-use raftarium::judge::run::Outcome;
-use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
-
-use raftarium::judge::{Run, Settings};
+use raftarium_judge::compare::first_difference;
+use raftarium_judge::failure::{Cause, Kind};
+use raftarium_judge::run::Outcome;
+use raftarium_judge::shrink::{Shrunk, fails_alike, shrink};
+use raftarium_judge::{Run, Settings};
 
 use super::failing::{Failing, rank};
 use super::options::Options;
@@ -20,7 +19,7 @@ use super::progress::Progress;
 use super::runner::{Measured, Runner};
 use super::shared_files::SharedFiles;
 use super::summary::{Smaller, Summary, Twice};
-use crate::cli::CliError;
+use crate::CliError;
 
 /// A campaign stops after this many failing runs, because more would show nothing new.
 const FAILURES_MAX: usize = 10;

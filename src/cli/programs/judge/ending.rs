@@ -3,11 +3,11 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use raftarium::judge::Run;
+use raftarium_judge::Run;
 
 use super::options::Options;
 use super::report;
-use crate::cli::{CliError, Exit};
+use crate::{CliError, Exit};
 
 /// Returns `exit`, or an error if printing failed, or if all runs passed but the requested report could not
 /// be written.

@@ -1,9 +1,9 @@
 //! Quotes the message that a clue is about, with the lines that its replica printed at that moment.
 
-use raftarium::judge::failure::{Citation, ClueStep};
-use raftarium::judge::{Run, seconds, short};
+use raftarium_judge::failure::{Citation, ClueStep};
+use raftarium_judge::{Run, seconds, short};
 
-use crate::cli::terminal::Text;
+use crate::terminal::Text;
 
 /// The most lines that are quoted.
 const PRINTS_MAX: usize = 3;

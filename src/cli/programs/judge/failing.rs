@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium::judge::failure::{Cause, Clue, CourseClue, Failure, Kind};
-use raftarium::judge::run::Clock;
-use raftarium::judge::stages::named::Test;
-use raftarium::judge::wording::{Setup, possibilities};
-use raftarium::judge::{Run, seconds, short, traceback};
+use raftarium_judge::failure::{Cause, Clue, CourseClue, Failure, Kind};
+use raftarium_judge::run::Clock;
+use raftarium_judge::stages::named::Test;
+use raftarium_judge::wording::{Setup, possibilities};
+use raftarium_judge::{Run, seconds, short, traceback};
 use serde::Serialize;
 
 use super::excerpt::Excerpt;
-use crate::cli::terminal::{BAD, LABEL, Text};
+use crate::terminal::{BAD, LABEL, Text};
 
 /// The number of different lines of a replica's standard error that are kept for a failure.
 const LOG_LINES: usize = 8;

@@ -1,9 +1,9 @@
 //! Prints the tables of findings (the abilities that passing runs did and did not demonstrate) and of costs.
 
-use raftarium::judge::evidence::{Finding, Status};
-use raftarium::judge::stages::Cost;
+use raftarium_judge::evidence::{Finding, Status};
+use raftarium_judge::stages::Cost;
 
-use crate::cli::terminal::{GOOD, LABEL, Text, UNSURE};
+use crate::terminal::{GOOD, LABEL, Text, UNSURE};
 
 /// Prints a row for each finding. A gap comes with the way to close it.
 pub(super) fn print<'a>(findings: impl Iterator<Item = &'a Finding>, text: &mut Text) {

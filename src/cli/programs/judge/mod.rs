@@ -1,5 +1,5 @@
 //! `raftarium judge`: runs the user's program as a cluster, and judges it. The judging itself is in
-//! `src/judge`.
+//! `src/extras/judge`.
 //!
 //! That package has no I/O, and this folder supplies it. `options` becomes a `campaign`, which spreads the seeds over
 //! threads. For each run, `processes` starts the replicas, and their lines and the judge's orders are passed back and
@@ -20,7 +20,7 @@ mod options;
 mod processes;
 mod program;
 mod progress;
-pub(super) mod report;
+pub(crate) mod report;
 mod runner;
 mod shared_files;
 mod stages;
@@ -28,17 +28,18 @@ mod summary;
 
 use std::io::Write;
 
-use super::go::packages;
-use super::output::{self, Format, Output};
-use super::terminal::Text;
-use super::{CliError, Exit, signals, write_json};
 use campaign::{Judged, judge};
 use ending::{conclude, write_report};
 use options::Protocol;
-pub(super) use options::{Options, interval_seconds};
-pub(super) use program::{quoted, unquoted};
+pub(crate) use options::{Options, interval_seconds};
+pub(crate) use program::{quoted, unquoted};
 
-pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+use super::go::packages;
+use crate::output::{self, Format, Output};
+use crate::terminal::Text;
+use crate::{CliError, Exit, signals, write_json};
+
+pub(crate) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     check_outputs(options)?;
     let stop = signals::interrupt()?;
     options.check_protocol()?;

@@ -5,16 +5,16 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use raftarium::judge::wording::{Language, Setup};
+use raftarium_judge::wording::{Language, Setup};
 
 use super::processes::system;
-use crate::cli::{CliError, files};
+use crate::{CliError, files};
 
 /// The length of the beginning of a script that is read.
 const SCRIPT_BYTES_MAX: u64 = 1_000;
 
 /// Returns a command as a line for a shell, with quotes where they are needed.
-pub(in crate::cli) fn quoted(command: &[OsString]) -> String {
+pub(crate) fn quoted(command: &[OsString]) -> String {
     let words = command.iter().map(|word| {
         let word = word.to_string_lossy();
         if cfg!(windows) {
@@ -28,7 +28,7 @@ pub(in crate::cli) fn quoted(command: &[OsString]) -> String {
 
 /// If the program's name is really a whole command line that the user put in quotes, splits it into words and
 /// appends the other arguments. Otherwise returns `None`.
-pub(in crate::cli) fn unquoted(program: &[OsString]) -> Option<Vec<OsString>> {
+pub(crate) fn unquoted(program: &[OsString]) -> Option<Vec<OsString>> {
     let (first, rest) = program.split_first()?;
     let words: Vec<OsString> = first
         .to_str()?

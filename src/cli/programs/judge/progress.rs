@@ -9,7 +9,7 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 
 use super::options::Options;
-use crate::cli::work;
+use crate::work;
 
 /// The time until the first line. Each further wait is twice as long.
 const FIRST_LINE: Duration = Duration::from_secs(15);

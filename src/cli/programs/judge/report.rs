@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use raftarium::judge::Run;
+use raftarium_judge::Run;
 
-use crate::cli::CliError;
-use crate::cli::output::{Force, Format, Output};
+use crate::CliError;
+use crate::output::{Force, Format, Output};
 
-pub(in crate::cli) const USUAL_NAME: &str = "raftarium-report.html";
+pub(crate) const USUAL_NAME: &str = "raftarium-report.html";
 /// The report's HTML template. `cargo xtask viewer` builds it from `www/src/features/report`. It is committed, so that
 /// Cargo alone can build the program.
 const VIEWER: &str = include_str!("viewer.html");
@@ -15,11 +15,11 @@ const VIEWER: &str = include_str!("viewer.html");
 const NO_RUN: &str = r#"{"judged_run":0}"#;
 
 /// Writes a report whose name may be a default. A name that the user gave was compared with the inputs at the start.
-pub(in crate::cli) fn write(run: &Run, file: &Path, force: Force) -> Result<(), CliError> {
+pub(crate) fn write(run: &Run, file: &Path, force: Force) -> Result<(), CliError> {
     Output::new(file, Format::Report, &[], force)?.write(html(run))
 }
 
-pub(in crate::cli) fn html(run: &Run) -> String {
+pub(crate) fn html(run: &Run) -> String {
     let json = serde_json::to_string(run).expect("a run is plain data");
     // Escape `<`, so that a replica's output can't close the HTML element that holds the run.
     VIEWER.replacen(NO_RUN, &json.replace('<', "\\u003c"), 1)

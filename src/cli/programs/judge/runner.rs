@@ -6,11 +6,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, RwLock};
 use std::time::{Duration, Instant};
 
-use raftarium::judge::failure::{Doubt, Failure};
-use raftarium::judge::lock_step;
-use raftarium::judge::mit::Watch;
-use raftarium::judge::run::Clock;
-use raftarium::judge::{Judge, Order, Run, Said, Settings};
+use raftarium_judge::failure::{Doubt, Failure};
+use raftarium_judge::mit::Watch;
+use raftarium_judge::run::Clock;
+use raftarium_judge::{Judge, Order, Run, Said, Settings, lock_step};
 
 use super::options::Options;
 use super::processes::cluster::{Cluster, Output};
@@ -20,8 +19,8 @@ use super::processes::mirror::Files;
 use super::processes::nodes::Processes;
 use super::processes::system;
 use super::program::{quoted, unstartable};
-use crate::cli::CliError;
-use crate::cli::work::side_by_side;
+use crate::CliError;
+use crate::work::side_by_side;
 
 /// The interval at which to check whether a node has persisted anything.
 const POLL_INTERVAL_US: u64 = 100_000;

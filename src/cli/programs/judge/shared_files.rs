@@ -10,9 +10,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use raftarium::judge::failure::{Cause, Doubt, Kind};
-
-use raftarium::judge::{Allowed, Required, Run, Settings, short};
+use raftarium_judge::failure::{Cause, Doubt, Kind};
+use raftarium_judge::{Allowed, Required, Run, Settings, short};
 
 use super::processes::mirror::Files;
 use super::processes::system;

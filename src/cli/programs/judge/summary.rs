@@ -3,17 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
-use raftarium::judge::Run;
-use raftarium::judge::evidence::{Absences, Evidence, Finding, Status};
-use raftarium::judge::failure::Doubt;
-use raftarium::judge::run::{FaultKind, Outcome, Tried};
-use raftarium::judge::stages::Cost;
 use raftarium_input::plain::counted;
+use raftarium_judge::Run;
+use raftarium_judge::evidence::{Absences, Evidence, Finding, Status};
+use raftarium_judge::failure::Doubt;
+use raftarium_judge::run::{FaultKind, Outcome, Tried};
+use raftarium_judge::stages::Cost;
 use serde::Serialize;
 
 use super::failing::{self, Failing};
 use super::findings;
-use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
+use crate::terminal::{BAD, GOOD, Text, UNSURE};
 
 /// The lines that the details of two kinds of failure may take, so that they fit into 40 with progress and verdict.
 pub(super) const SCREEN_LINES: usize = 37;

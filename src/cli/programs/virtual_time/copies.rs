@@ -14,14 +14,14 @@ use serde_json::json;
 use super::output_of;
 
 /// A folder in which the file `N.go` replaces the Nth original.
-pub(in crate::cli) struct Copies {
+pub(crate) struct Copies {
     folder: PathBuf,
     originals: Vec<PathBuf>,
 }
 
 impl Copies {
     /// Writes the contents of each path into `folder`, whose name must be unique. `None` hides a file.
-    pub(in crate::cli) fn write(
+    pub(crate) fn write(
         folder: &Path,
         files: &BTreeMap<PathBuf, Option<String>>,
     ) -> io::Result<Self> {
@@ -45,7 +45,7 @@ impl Copies {
     }
 
     /// Runs `go build` or `go test -c` on a package. The error has Go's messages, with the names of the originals.
-    pub(in crate::cli) fn compile(&self, go: &mut Command, package: &str) -> Result<(), String> {
+    pub(crate) fn compile(&self, go: &mut Command, package: &str) -> Result<(), String> {
         go.arg("-overlay")
             .arg(self.folder.join("overlay.json"))
             .arg(package);

@@ -23,11 +23,10 @@ use std::process::Command;
 use std::time::Duration;
 use std::{env, io};
 
-use indicatif::ProgressBar;
-use tempfile::TempDir;
-
 pub(super) use copies::Copies;
+use indicatif::ProgressBar;
 pub(super) use report::{Distortion, Event, Report, Stop};
+use tempfile::TempDir;
 pub(super) use toolchain::{Toolchain, go, output_of};
 
 /// The processor time that a program may use, unless the user allows more.
@@ -245,7 +244,7 @@ impl Program {
 
 /// Shows that a build is under way, until the result is dropped.
 pub(super) fn building() -> ProgressBar {
-    let progress = super::work::bar(
+    let progress = crate::work::bar(
         "{spinner} building; the first time, this includes Go's library ({elapsed})",
         0,
     );

@@ -23,7 +23,7 @@ const FILES_MAX: usize = 1_000;
 /// The reason for which a program was ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(in crate::cli) enum Stop {
+pub(crate) enum Stop {
     /// Every goroutine is blocked, and no timer is set.
     Deadlock,
     /// The virtual clock has reached the timeout.
@@ -44,7 +44,7 @@ pub(in crate::cli) enum Stop {
 
 /// Something that has happened in a run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::cli) enum Event {
+pub(crate) enum Event {
     /// A check of the test has failed.
     Failed,
     /// The program has ended with a panic or a fatal error.
@@ -62,7 +62,7 @@ pub(in crate::cli) enum Event {
 
 /// A difference from a real run that can make a correct test fail.
 #[derive(Clone, PartialEq, Eq)]
-pub(in crate::cli) enum Distortion {
+pub(crate) enum Distortion {
     /// A loop was slowed down. It may be a long computation, which would have ended soon in real time.
     BusyLoop,
     /// The program has read its processor time, which is unrelated to the virtual clock.
@@ -77,59 +77,59 @@ pub(in crate::cli) enum Distortion {
 
 /// The state and the stack that several goroutines may share.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::cli) struct Place {
+pub(crate) struct Place {
     /// `running`, `runnable`, `spinning`, or Go's name of the reason to wait.
-    pub(in crate::cli) state: String,
+    pub(crate) state: String,
     /// The program's own lines, as `FILE:LINE`, the innermost first.
-    pub(in crate::cli) lines: Vec<String>,
+    pub(crate) lines: Vec<String>,
 }
 
 /// The goroutines at one place.
 #[derive(Default)]
-pub(in crate::cli) struct Group {
-    pub(in crate::cli) count: u64,
-    pub(in crate::cli) waited_us_max: u64,
+pub(crate) struct Group {
+    pub(crate) count: u64,
+    pub(crate) waited_us_max: u64,
 }
 
 /// Everything that the runtime has reported about a run.
 #[derive(Default)]
-pub(in crate::cli) struct Report {
-    pub(in crate::cli) stop: Option<Stop>,
+pub(crate) struct Report {
+    pub(crate) stop: Option<Stop>,
     /// The goroutines at the stop.
-    pub(in crate::cli) goroutines: BTreeMap<Place, Group>,
+    pub(crate) goroutines: BTreeMap<Place, Group>,
     /// The lines of the loops that were slowed down because they spin.
-    pub(in crate::cli) busy_loops: BTreeSet<String>,
+    pub(crate) busy_loops: BTreeSet<String>,
     /// The line in a third-party module that was running at the stop.
-    pub(in crate::cli) library: Option<String>,
+    pub(crate) library: Option<String>,
     events: BTreeSet<Event>,
     /// True if the next failure only announces a data race, and is not one of the test's checks.
     is_announcing_race: bool,
     /// The first difference from a real run, unless the test had failed before it.
-    pub(in crate::cli) distortion: Option<Distortion>,
-    pub(in crate::cli) variables: Variables,
+    pub(crate) distortion: Option<Distortion>,
+    pub(crate) variables: Variables,
     /// The names that `-test.list` has found.
-    pub(in crate::cli) tests: Vec<String>,
+    pub(crate) tests: Vec<String>,
     /// The relative paths that the program has looked for, until the test failed.
-    pub(in crate::cli) files: BTreeSet<String>,
+    pub(crate) files: BTreeSet<String>,
     /// The real processor time, in steps of 100 ms.
-    pub(in crate::cli) processor_us: u64,
+    pub(crate) processor_us: u64,
     /// The virtual time that work has taken, in all goroutines together.
-    pub(in crate::cli) work_us: u64,
-    pub(in crate::cli) elapsed_us: u64,
+    pub(crate) work_us: u64,
+    pub(crate) elapsed_us: u64,
     /// A hash of the final clock and random streams. It is `None` if the process was killed.
-    pub(in crate::cli) fingerprint: Option<u64>,
+    pub(crate) fingerprint: Option<u64>,
 }
 
 impl Report {
     /// Runs a command to its end, or kills it once `is_cancelled` or after the real time `limit`. `output` gets each
     /// line that the program prints, with the report so far.
-    pub(in crate::cli) fn of(
+    pub(crate) fn of(
         mut command: Command,
         limit: Duration,
         is_cancelled: impl Fn() -> bool + Send,
         mut output: impl FnMut(&[u8], &Self) -> io::Result<()>,
     ) -> io::Result<(Self, ExitStatus)> {
-        let starting = crate::cli::work::lock_starts();
+        let starting = crate::work::lock_starts();
         let (reader, writer) = io::pipe()?;
         command
             .stdin(Stdio::null())
@@ -171,12 +171,12 @@ impl Report {
         Ok((report, status))
     }
 
-    pub(in crate::cli) fn has(&self, event: Event) -> bool {
+    pub(crate) fn has(&self, event: Event) -> bool {
         self.events.contains(&event)
     }
 
     /// Records the report at the end of a line, if there is one. Returns the program's own part of the line.
-    pub(in crate::cli) fn take<'a>(&mut self, line: &'a [u8]) -> &'a [u8] {
+    pub(crate) fn take<'a>(&mut self, line: &'a [u8]) -> &'a [u8] {
         let start = line.iter().rposition(|byte| *byte == MARKER[0]);
         let (own, rest) = line.split_at(start.unwrap_or(0));
         let fields = rest.strip_prefix(MARKER);
@@ -285,15 +285,15 @@ impl Report {
 }
 
 impl Place {
-    pub(in crate::cli) fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.state == "running"
     }
 
-    pub(in crate::cli) fn is_spinning(&self) -> bool {
+    pub(crate) fn is_spinning(&self) -> bool {
         self.state == "spinning"
     }
 
-    pub(in crate::cli) fn waits_for_mutex(&self) -> bool {
+    pub(crate) fn waits_for_mutex(&self) -> bool {
         self.state.contains("Mutex")
     }
 }

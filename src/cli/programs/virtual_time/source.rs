@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::cli::go::{is_of_name, tokens};
+use crate::programs::go::{is_of_name, tokens};
 
 /// Makes each loop that has at most a condition count its rounds, so that the runtime notices if it spins. Returns
 /// `None` if there is no such loop.

@@ -15,20 +15,20 @@ const LINES_MAX: usize = 30;
 
 /// The values of `go env`.
 #[derive(Deserialize, Hash)]
-pub(in crate::cli) struct Toolchain {
+pub(crate) struct Toolchain {
     #[serde(rename = "GOVERSION")]
-    pub(in crate::cli) version: String,
+    pub(crate) version: String,
     #[serde(rename = "GOROOT")]
-    pub(in crate::cli) root: PathBuf,
+    pub(crate) root: PathBuf,
     #[serde(rename = "GOMODCACHE", default)]
-    pub(in crate::cli) module_cache: PathBuf,
+    pub(crate) module_cache: PathBuf,
     #[serde(rename = "GOOS")]
-    pub(in crate::cli) system: String,
+    pub(crate) system: String,
     #[serde(rename = "GOARCH")]
-    pub(in crate::cli) architecture: String,
+    pub(crate) architecture: String,
     /// The flags that the user has saved with `go env -w`.
     #[serde(rename = "GOFLAGS", default)]
-    pub(in crate::cli) saved_flags: String,
+    pub(crate) saved_flags: String,
     #[serde(rename = "CC", default)]
     c_compiler: String,
     #[serde(rename = "GOTOOLDIR", default)]
@@ -39,7 +39,7 @@ pub(in crate::cli) struct Toolchain {
 }
 
 impl Toolchain {
-    pub(in crate::cli) fn find(folder: &Path) -> Result<Self, Unavailable> {
+    pub(crate) fn find(folder: &Path) -> Result<Self, Unavailable> {
         let mut command = go(folder);
         command.env_remove("GOFLAGS").args([
             "env",
@@ -98,7 +98,7 @@ impl Toolchain {
     }
 
     /// Returns 26 for Go 1.26.3. Before Go 1.16, `go env` prints no version, which counts as 1.15.
-    pub(in crate::cli) fn minor(&self) -> u32 {
+    pub(crate) fn minor(&self) -> u32 {
         let (_, rest) = self.version.split_once("go1.").unwrap_or_default();
         let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
         digits.parse().unwrap_or(15)
@@ -106,7 +106,7 @@ impl Toolchain {
 }
 
 /// Returns the command `go`, with the user's settings overridden where they could reach the network or change a file.
-pub(in crate::cli) fn go(folder: &Path) -> Command {
+pub(crate) fn go(folder: &Path) -> Command {
     let mut command = Command::new("go");
     command.current_dir(folder).env("PWD", folder).envs([
         ("CGO_ENABLED", "0"),
@@ -127,7 +127,7 @@ pub(in crate::cli) fn go(folder: &Path) -> Command {
 }
 
 /// Runs a command, and returns its output. The error has the first lines of its standard error, indented.
-pub(in crate::cli) fn output_of(command: &mut Command) -> Result<String, String> {
+pub(crate) fn output_of(command: &mut Command) -> Result<String, String> {
     let output = command.output().map_err(|error| format!("    {error}"))?;
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());

@@ -5,9 +5,9 @@ use std::ops::Range;
 
 /// The watched variables of a run. Each is described by its name and its line.
 #[derive(Default)]
-pub(in crate::cli) struct Variables {
+pub(crate) struct Variables {
     /// The variables that may have changed the run because they are shared.
-    pub(in crate::cli) shared: BTreeSet<String>,
+    pub(crate) shared: BTreeSet<String>,
     /// A hash of each variable's value after the program's initialisation.
     initial: BTreeMap<String, String>,
     /// The addresses to which the variables lead, if the race detector is on.
@@ -16,13 +16,13 @@ pub(in crate::cli) struct Variables {
 
 impl Variables {
     /// Returns the variables that began another run with another value. Each process would have drawn its own.
-    pub(in crate::cli) fn differing_from(&self, other: &Self) -> BTreeSet<String> {
+    pub(crate) fn differing_from(&self, other: &Self) -> BTreeSet<String> {
         let differs = |name: &&String| self.initial.get(*name) != other.initial.get(*name);
         self.initial.keys().filter(differs).cloned().collect()
     }
 
     /// Returns the variable that leads to an address.
-    pub(in crate::cli) fn at(&self, address: u64) -> Option<String> {
+    pub(crate) fn at(&self, address: u64) -> Option<String> {
         let (_, name) = self
             .regions
             .iter()

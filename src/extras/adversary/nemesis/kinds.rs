@@ -1,11 +1,12 @@
 //! The kinds of faults, and how each is drawn.
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::{LinkQuality, Scenario};
+
 use super::super::draw::{self, Trust};
 use super::{Awaited, Move, Nemesis};
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::{Action, Target};
-use crate::sim::scenario::{LinkQuality, Scenario};
 
 /// A kind of fault, including the actions that undo it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -360,7 +361,7 @@ impl Nemesis {
 }
 
 /// Returns the actions that cut all links except those of `center`, which alone reaches the others.
-pub(in crate::adversary) fn star(center: ReplicaId, replicas: u16) -> impl Iterator<Item = Action> {
+pub(crate) fn star(center: ReplicaId, replicas: u16) -> impl Iterator<Item = Action> {
     let ids = move || {
         (1..=replicas)
             .map(ReplicaId)

@@ -7,14 +7,15 @@ mod targeted;
 
 use std::ops::RangeInclusive;
 
-use super::draw::Trust;
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::World;
-use crate::sim::action::{Action, Target, UnfinishedWrite};
-use crate::sim::view::Counters;
 use kinds::FaultKind;
 pub(super) use kinds::star;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::view::Counters;
+
+use super::draw::Trust;
 
 /// One step of a fault.
 #[derive(Clone, Debug)]

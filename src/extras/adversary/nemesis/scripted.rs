@@ -1,15 +1,16 @@
 //! Scripted attacks. The failures known from papers and from production take several steps in the right
 //! order, which independent random choices seldom produce.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::{DiskSettings, Latency, LinkQuality, ReadMode, Timers};
+
 use super::super::draw::{FASTEST_PPM, SLOWEST_PPM, Trust};
 use super::kinds::FaultKind;
 use super::targeted::{request, workload};
 use super::{Awaited, Move, Nemesis};
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::{Action, Target};
-use crate::sim::scenario::{DiskSettings, Latency, LinkQuality, ReadMode, Timers};
 
 /// Returns a move that waits until the next leader is elected, but for at most a second.
 fn await_election() -> Move {

@@ -1,14 +1,15 @@
 //! Faults that depend on the state of the world: the current leader, the messages in flight, the intact
 //! disks. The other faults are in [`kinds`](super::kinds).
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, MessageId, Target};
+use raftarium_sim::scenario::{ReadMode, Scenario, Workload};
+use raftarium_sim::view::Endpoint;
+
 use super::super::liveness::{has_majority, quorums};
 use super::{Move, Nemesis};
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::{Action, MessageId, Target};
-use crate::sim::scenario::{ReadMode, Scenario, Workload};
-use crate::sim::view::Endpoint;
 
 impl Nemesis {
     pub(super) fn draw_message_action(&mut self, world: &World) -> Action {

@@ -13,16 +13,17 @@
 mod plan;
 pub(crate) mod simpler;
 
-use super::broken::NO_PANIC;
-use super::case::{Case, End};
-use super::run::Run;
-use super::{Failure, guarded, is_about_rest};
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::Scenario;
-use crate::sim::{Recording, ReplayError};
 use plan::{Ending, Plan, PlannedAction};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+use raftarium_runs::case::{Case, End, Failure};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::{Recording, ReplayError};
+
+use super::broken::NO_PANIC;
+use super::run::Run;
+use super::{guarded, is_about_rest};
 
 /// How much later than the best case so far a simplified case may fail and still be accepted, in
 /// microseconds.
@@ -101,7 +102,7 @@ pub fn shrink(
 ) -> Result<Shrunk, ShrinkError> {
     let carried = case.in_this_version()?.map(|(case, _)| case);
     let case = carried.as_ref().unwrap_or(case);
-    let failure = case.replay(|_| {})?.0.ok_or(ShrinkError::Clean)?;
+    let failure = crate::replay(&case, |_| {})?.0.ok_or(ShrinkError::Clean)?;
     let exact = plan_until_failure(case, &failure)?;
     let mut search = Search {
         property: failure.property,
@@ -382,7 +383,7 @@ impl Search {
             return;
         }
         let mut explicit = plan.clone();
-        let replayed = case.replay(|moment| {
+        let replayed = crate::replay(&case, |moment| {
             if moment.by_hand || *moment.action != (Action::Offer {}) {
                 return;
             }

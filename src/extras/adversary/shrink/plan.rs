@@ -4,16 +4,16 @@
 //! follow a different event. In a plan, each action has a virtual time and, where it matters, a number of
 //! events of that microsecond that precede it. A message is identified by its features, not by its number.
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{Scenario, TimedAction};
+use raftarium_sim::view::{Endpoint, MessageKind, MessageView};
+use raftarium_sim::{Recording, ReplayError, World};
+
 use super::super::broken::Broken;
 use super::super::guarded;
 use super::super::run::Run;
-use crate::sim::action::{Action, MessageId};
-use crate::sim::notice::TraceEvent;
-use crate::sim::scenario::{Scenario, TimedAction};
-use crate::sim::view::{Endpoint, MessageKind, MessageView};
-use crate::sim::{Recording, ReplayError, World};
-
-use crate::raft::ReplicaId;
 
 /// A run that can still be executed after parts of it are removed.
 #[derive(Clone, Debug, PartialEq)]
@@ -188,7 +188,7 @@ fn watch(world: &mut World, recording: &Recording, steps: &mut Vec<PlannedAction
     }
 }
 
-fn done_by(notice: crate::sim::notice::Notice) -> Option<Action> {
+fn done_by(notice: raftarium_sim::notice::Notice) -> Option<Action> {
     match notice.what {
         TraceEvent::Done { action } => Some(action),
         _ => None,
@@ -279,9 +279,10 @@ impl PlannedAction {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::Timeline;
+
     use super::*;
-    use crate::adversary::{Changes, simulate};
-    use crate::sim::Timeline;
+    use crate::{Changes, simulate};
 
     fn executed(plan: &Plan) -> Run {
         let mut run = Run::new(plan.to_scenario(), plan.scenario.seed.unwrap());

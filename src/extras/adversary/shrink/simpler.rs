@@ -1,16 +1,17 @@
 //! Simplifications of a scenario or an action, each in one respect.
 
-use super::plan::{Ending, Plan, PlannedAction};
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
-use crate::sim::action::{Action, Target, UnfinishedWrite};
-use crate::sim::ratio::Ratio;
-use crate::sim::scenario::concern::Named;
-use crate::sim::scenario::{
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::ratio::Ratio;
+use raftarium_sim::scenario::concern::Named;
+use raftarium_sim::scenario::{
     Batch, ClientSettings, Clock, DiskSettings, Link, LinkQuality, Protocol, Rule, Scenario,
     SnapshotSettings, StoreSettings, Timing, Workload,
 };
-use crate::sim::view::Endpoint;
+use raftarium_sim::view::Endpoint;
+
+use super::plan::{Ending, Plan, PlannedAction};
 
 /// The simplifications of settings. Each changes one thing, and has no effect if that is already simple.
 pub(super) const SETTINGS: &[fn(&mut Scenario)] = &[
@@ -172,7 +173,7 @@ fn world_without(
 /// Renumbers the replicas in an action. `new` returns `None` for a removed replica. A membership change or a
 /// partition just omits such a replica. Returns `None` if any other action names a removed replica, or if no
 /// voters or no groups are left.
-pub(crate) fn renumbered(
+pub fn renumbered(
     mut action: Action,
     new: impl Fn(ReplicaId) -> Option<ReplicaId>,
 ) -> Option<Action> {
@@ -214,8 +215,9 @@ pub(crate) fn renumbered(
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::Recording;
+
     use super::*;
-    use crate::sim::Recording;
 
     #[test]
     fn without_a_replica_those_after_it_move_up() {

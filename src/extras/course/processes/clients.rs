@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_judge::run::{Operation, Outcome};
+use raftarium_judge::short;
+use raftarium_raft::{ReplicaId, kv};
 use serde_json::json;
 use xxhash_rust::xxh64::xxh64;
 
@@ -9,11 +12,6 @@ use super::datagram::{BROADCAST, Datagram};
 use super::journeys::Journey;
 use super::pairs::Duplicate;
 use super::{Command, Simulator};
-use crate::history;
-use crate::judge::run::{Operation, Outcome};
-use crate::judge::short;
-use crate::kv;
-use crate::raft::ReplicaId;
 
 /// The maximum number of attempts per request that a report keeps. A redirected request is resent again and
 /// again while there is no leader, which would crowd out everything else.
@@ -102,9 +100,15 @@ impl Simulator {
             called_us: self.now_us,
             ended_us: None,
             key: brief(&key),
-            request: Some(value.as_deref().map_or(history::Operation::Read, |value| {
-                history::Operation::Write(history::Value::Text(value.into()))
-            })),
+            request: Some(
+                value
+                    .as_deref()
+                    .map_or(raftarium_history::Operation::Read, |value| {
+                        raftarium_history::Operation::Write(raftarium_history::Value::Text(
+                            value.into(),
+                        ))
+                    }),
+            ),
             asked: value
                 .as_ref()
                 .map_or("get".into(), |it| format!("put {}", brief(it))),

@@ -2,11 +2,10 @@
 
 use std::fmt;
 
+use raftarium_judge::failure::Cause;
+use raftarium_judge::short;
+use raftarium_judge::wording::Audience;
 use serde::Deserialize;
-
-use crate::judge::failure::Cause;
-use crate::judge::short;
-use crate::judge::wording::Audience;
 
 /// The reason why a program can't run in virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +33,6 @@ pub enum Escape {
 /// A kind of call that the shim reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "the sentences below explain the variants")]
 pub enum EscapeKind {
     Thread,
     Process,

@@ -5,10 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_judge::failure::{Citation, Fate, NamedLeader};
+
 use super::clients::{MID_BYTES, MID_PREFIX};
 use super::datagram::Datagram;
 use super::{Life, Simulator};
-use crate::judge::failure::{Citation, Fate, NamedLeader};
 
 /// A replica that has had a request for this long is no longer just working on it.
 pub(super) const HELD_US: u64 = 1_000_000;

@@ -2,22 +2,22 @@
 //!
 //! As in the judge's own lock-step, one replica at a time gets a line with the time, and time stands still until it
 //! writes `done`. After the time comes the seed in the first line, and later a datagram as a JSON string, or nothing.
-//! The shim is in `src/cli/judge/course/python`.
+//! The shim is in `src/cli/programs/judge/course/python`.
 //!
 //! A datagram takes time only on its way to the simulator, which passes it on at once. So the simulator's record
 //! has the times of arrival, as it does in real time.
 
 use std::collections::BTreeMap;
 
+use raftarium_judge::failure::Doubt;
+use raftarium_judge::lock_step::Nodes;
+use raftarium_judge::run::Clock;
+use raftarium_judge::{Said, short};
+use raftarium_raft::rng::Pcg32;
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::{Command, Escape, EscapeKind, Input, Simulator, Verdict};
-use crate::judge::failure::Doubt;
-use crate::judge::lock_step::Nodes;
-use crate::judge::run::Clock;
-use crate::judge::{Said, short};
-use crate::rng::Pcg32;
 
 /// Each line of the shim begins with ASCII's record separator, because the replica's prints use the same pipe.
 const SHIM_PREFIX: char = '\x1e';

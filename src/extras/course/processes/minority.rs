@@ -2,11 +2,12 @@
 
 use std::ops::Range;
 
+use raftarium_judge::failure::{Cause, CourseClue, Seconds};
+use raftarium_judge::inferred;
+use raftarium_judge::run::{FaultKind, Role, Run};
+
 use super::Simulator;
 use super::values::Explanation;
-use crate::judge::failure::{Cause, CourseClue, Seconds};
-use crate::judge::inferred;
-use crate::judge::run::{FaultKind, Role, Run};
 
 /// A replica may still count votes from before a partition this long after the partition began.
 const LATE_VOTES_US: u64 = 20_000;

@@ -1,7 +1,7 @@
 //! Runs a [`TestFile`] against the user's replica processes, as the simulator of the networks course does.
 //! This module does no I/O: the caller passes in datagrams and the time, and executes the commands returned.
 //!
-//! The [`course`](crate::course) module defines the meaning of a file and the grading. Its simulated runs are
+//! The [`course`](crate) module defines the meaning of a file and the grading. Its simulated runs are
 //! more lenient than the course's simulator in four ways. This module follows the course's simulator in all
 //! four, because a student wants to know the course's verdict:
 //!
@@ -35,20 +35,23 @@ mod verdict;
 use std::collections::VecDeque;
 use std::mem;
 
-use crate::course::clients::{Clients, choose};
-use crate::course::plan::{Plan, Planned, Scheduled, majority, plan};
-use crate::course::{CLIENTS, EventKind, Tally, TestFile};
-use crate::judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
-use crate::judge::run::{Clock, Failure, FaultKind, Lost, Message};
-use crate::judge::{Recorder, Said, seconds, short};
-use crate::rng::Pcg32;
 use claims::Claims;
 use clients::Requests;
 use datagram::{BROADCAST, Datagram};
-pub use escape::{Escape, EscapeKind};
+pub use escape::Escape;
+pub(crate) use escape::EscapeKind;
+use raftarium_judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
+use raftarium_judge::run::{Clock, Failure, FaultKind, Lost, Message};
+use raftarium_judge::{Recorder, Said, seconds, short};
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::test_file::{
+    CLIENTS, Clients, EventKind, Plan, Planned, Scheduled, TestFile, choose, majority, plan,
+};
 use retries::Retries;
 use values::{Receipt, Values};
 pub use verdict::Verdict;
+
+use crate::Tally;
 
 /// The course's simulator sleeps this long if no replica wakes it.
 const SLEEP_US: u64 = 100_000;

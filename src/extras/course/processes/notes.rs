@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Kind, Seconds};
-use crate::judge::run::{Clock, Failure, Message, Run, Step};
-use crate::judge::{short, traceback};
+use raftarium_judge::failure::{Cause, Citation, Clue, CourseClue, Kind, Seconds};
+use raftarium_judge::run::{Clock, Failure, Message, Run, Step};
+use raftarium_judge::{short, traceback};
 
 /// The words for `EMSGSIZE` on Unix, in Node.js and on Windows, in lower case.
 const TOO_LONG: [&str; 3] = [

@@ -2,12 +2,13 @@
 //!
 //! The course fails no run for either, so neither changes a verdict.
 
+use raftarium_judge::failure::{Cause, Citation, Clue, CourseClue, Criterion, Seconds};
+use raftarium_judge::inferred;
+use raftarium_judge::run::{Failure, Run};
+
 use super::Simulator;
 use super::shortfalls::problem;
-use crate::course::{Figure, Tier};
-use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Criterion, Seconds};
-use crate::judge::inferred;
-use crate::judge::run::{Failure, Run};
+use crate::{Figure, Tier};
 
 /// A request's `ok` and a later answer with the same `MID`, as indexes into the run's messages.
 #[derive(Clone, Copy)]

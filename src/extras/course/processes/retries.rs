@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 
-use crate::judge::run::Clock;
+use raftarium_judge::run::Clock;
 
 /// A request that has been sent this often is in a loop.
 pub(super) const LOOP_SENDINGS: u32 = 8;

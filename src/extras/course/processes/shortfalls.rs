@@ -5,16 +5,17 @@
 
 use std::ops::Range;
 
+use raftarium_judge::failure::{
+    Cause, Citation, Clue, CourseClue, Criterion, Fate, Kind, Seconds, Symptom,
+};
+use raftarium_judge::inferred::{self, Diagnosis};
+use raftarium_judge::run::{Failure, Run, Step};
+use raftarium_judge::seconds;
+
 use super::Simulator;
 use super::unanswered::Group;
 use super::verdict::line;
-use crate::course::outcome::Fault;
-use crate::judge::failure::{
-    Cause, Citation, Clue, CourseClue, Criterion, Fate, Kind, Seconds, Symptom,
-};
-use crate::judge::inferred::{self, Diagnosis};
-use crate::judge::run::{Failure, Run, Step};
-use crate::judge::seconds;
+use crate::outcome::Fault;
 
 /// A put that waits this long has waited for more than one slow election.
 const OUTAGE_US_MIN: u64 = 4_000_000;

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::course::Fault as Shortfall;
+use crate::outcome::Fault as Shortfall;
 
 /// Returns a simulator whose five replicas have sent `hello`. By default there are 200 requests, and no
 /// messages between replicas are required.

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use raftarium_judge::failure::{Cause, Citation, Clue, CourseClue, Fate, Seconds};
+use raftarium_judge::run::{FaultKind, Run};
+
 use super::Simulator;
 use super::clients::Request;
 use super::journeys::{HELD_US, Reached};
 use super::retries::LOOP_SENDINGS;
-use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Fate, Seconds};
-use crate::judge::run::{FaultKind, Run};
 
 /// The requests that share the commonest fate.
 pub(super) struct Group {

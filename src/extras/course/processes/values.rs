@@ -6,11 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hasher};
 
-use super::Simulator;
-use crate::judge::failure::{
+use raftarium_judge::failure::{
     CAUSES_MAX, Cause, Citation, Clue, CourseClue, Length, Names, Seconds,
 };
-use crate::judge::inferred;
+use raftarium_judge::inferred;
+
+use super::Simulator;
 
 /// The length of a key and of a value.
 pub(super) const DIGITS: usize = 32;

@@ -2,15 +2,16 @@
 
 use std::mem;
 
+use raftarium_judge::failure::{Absent, Cause, Doubt, Kind, Mismatch, Names, Seconds, Symptom};
+use raftarium_judge::run::{Clock, Failure, FaultKind, Role, Run, State, Step};
+use raftarium_judge::wording::Setup;
+use raftarium_judge::{Recorder, inferred, seconds, short, traceback};
+
 use super::clients::{SENDINGS_SHOWN, brief};
 use super::lock_step::HELLO_US_MAX;
 use super::values::{DIGITS, Explanation};
 use super::{Simulator, notes};
-use crate::course::outcome::{Fault, Outcome, exceeds};
-use crate::judge::failure::{Absent, Cause, Doubt, Kind, Mismatch, Names, Seconds, Symptom};
-use crate::judge::run::{Clock, Failure, FaultKind, Role, Run, State, Step};
-use crate::judge::wording::Setup;
-use crate::judge::{Recorder, inferred, seconds, short, traceback};
+use crate::outcome::{Fault, Outcome, exceeds};
 
 const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. If that happens \
     in the course's simulator, the run fails. Send `hello` first, and wait before the first election.";

@@ -2,7 +2,7 @@
 
 use base64ct::{Base64, Encoding as _};
 
-use crate::notes::Html;
+use crate::blocks::Html;
 
 // `cargo xtask viewer` builds these two from `www/src/app/notes`.
 const STYLE: &str = include_str!("figure.css");

@@ -8,13 +8,13 @@ use std::path::{Path, PathBuf};
 
 use percent_encoding::percent_decode_str;
 use raftarium_input::plain::echo;
+use raftarium_runs::document::Document;
+use raftarium_runs::lesson::Lesson;
 
 use super::error::unread;
 use super::pages::tag_mistakes::ClusterFile;
 use super::report::NotesReport;
 use super::{Host, PathKind};
-use crate::document::Document;
-use crate::lesson::Lesson;
 
 /// The folders whose files a generator puts at the site's root. `public` is last, because it may hold an old build.
 const ROOT_FOLDERS: [&str; 3] = ["", "static", "public"];

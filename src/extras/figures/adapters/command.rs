@@ -27,7 +27,7 @@ use super::report::{NotesReport, PageSettings};
 use super::sources::{self, NotesFile, Sources};
 use super::{AdapterError, Host, Verdict, left_out, live, mdbook};
 use crate::story::Layout;
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 const HUGO_MOVES_PAGES: &str = "Hugo moves this page away from its pictures. Add `--image-prefix /`, or wherever your site serves the folder of --out.";
 

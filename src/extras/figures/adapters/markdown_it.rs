@@ -22,8 +22,8 @@ use super::pages::tag_mistakes::{TagSyntax, check_html};
 use super::pages::tags::waiting_in_html;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host};
-use crate::notes::Html;
-use crate::text::translation::Language;
+use crate::blocks::Html;
+use crate::translation::Language;
 
 /// A task, with the settings of its page.
 #[derive(Deserialize)]

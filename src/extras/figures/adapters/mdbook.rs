@@ -23,7 +23,7 @@ use super::pages::tag_mistakes::{TagSyntax, check_page};
 use super::pages::tags::waiting_in_page;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host, Verdict, write_json};
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 /// The settings under `[preprocessor.raftarium]`: ours, and those that mdBook reads itself.
 const SETTINGS: [&str; 2] = ["answers", "script"];

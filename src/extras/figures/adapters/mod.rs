@@ -1,7 +1,7 @@
 //! Checks and draws the stories and tables in course notes. Each of them is called a *block*.
 //!
 //! A story (`raft-story`) is a script of events in a cluster, and a table (`raft-logs`) lists the replicas' logs.
-//! [`crate::notes`] checks and draws one block. An *adapter* finds the blocks in the input of a tool such as mdBook, and
+//! [`crate::blocks`] checks and draws one block. An *adapter* finds the blocks in the input of a tool such as mdBook, and
 //! puts the drawings in their place.
 //!
 //! This code runs in the native program, and as wasm in the npm package. So it reaches files and the environment only

@@ -19,9 +19,9 @@ use serde::{Serialize, Serializer};
 use super::pages::page::{FoundBlock, NotesPage};
 use super::pages::tag_mistakes::CheckedTags;
 use super::{AdapterError, Verdict};
-use crate::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
+use crate::blocks::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
 use crate::story::Layout;
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 /// The choices for all blocks of a page.
 #[derive(Clone, Copy, Default)]

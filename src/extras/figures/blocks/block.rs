@@ -11,15 +11,15 @@
 //! lists the replicas' logs. Its *answers* say whether Raft can produce those logs, and who can win an election.
 
 use raftarium_sentence::Text;
+use raftarium_text::printable::one_line;
 use serde::Serialize;
 
 use super::options::AnswerMode;
 use super::{
     BlockFinding, BlockOptions, Html, Locale, Severity, figure_html, story_html, table_html,
 };
-use crate::figure::{Answers, Reading, STEPS_MAX, Table, first_line, words};
 use crate::story::{self, Bugs, Layout, SlideArea, StoryPerformance};
-use crate::text::printable::one_line;
+use crate::tables::{Answers, Reading, STEPS_MAX, Table, first_line, words};
 
 /// The options that only a story has.
 const STORY_OPTIONS: [&str; 6] = ["hide", "print", "range", "step", "stops", "view"];
@@ -108,24 +108,24 @@ impl<'a> Block<'a> {
     }
 
     /// Chooses the layout, unless the author has.
-    pub fn default_to(&mut self, layout: Layout) {
+    pub(crate) fn default_to(&mut self, layout: Layout) {
         self.options.layout.get_or_insert(layout);
     }
 
     /// Chooses the theme, `light` or `dark`, unless the author has.
-    pub fn default_to_theme(&mut self, theme: &str) {
+    pub(crate) fn default_to_theme(&mut self, theme: &str) {
         if self.options.theme.is_none() && self.options.picture.set("theme", theme).is_ok() {
             self.options.theme = Some(theme.into());
         }
     }
 
     /// Chooses the width of [`Self::image`], unless the author has.
-    pub fn default_to_width(&mut self, width: i32) {
+    pub(crate) fn default_to_width(&mut self, width: i32) {
         self.options.picture.width = self.options.width.unwrap_or(width);
     }
 
     /// Shows all answers, as for a sheet of solutions.
-    pub fn reveal_answers(&mut self) {
+    pub(crate) fn reveal_answers(&mut self) {
         self.options.answers = AnswerMode::Shown;
     }
 
@@ -145,7 +145,7 @@ impl<'a> Block<'a> {
     }
 
     /// Names the room that [`Self::html`] has on a slide. The default suits Marp.
-    pub fn set_slide_area(&mut self, area: SlideArea) {
+    pub(crate) fn set_slide_area(&mut self, area: SlideArea) {
         self.options.slide_area = Some(area);
     }
 

@@ -5,12 +5,12 @@
 //! A figure needs no wasm, and can be read without scripts. Its elements are mostly `div`s with classes that begin
 //! with `raft-`, because the author's site styles paragraphs, figures and common class names.
 
+use raftarium_runs::svg::Colours;
 use raftarium_sentence::sentence;
 
 use super::html::{Element, Html, div};
 use super::{BlockKind, BlockOptions, Locale};
 use crate::story::Layout;
-use crate::svg::Colours;
 
 /// The width of a picture in a column of notes. A figure holds its pictures at both widths, and `figure.css.ts` shows
 /// the one that fits.

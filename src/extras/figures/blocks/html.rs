@@ -7,7 +7,7 @@
 use std::fmt::Write as _;
 use std::ops::{Add, AddAssign};
 
-use crate::text::printable::one_line;
+use raftarium_text::printable::one_line;
 
 /// Markup in which all text is escaped. `+` joins two pieces.
 #[derive(Clone, Debug, Default)]

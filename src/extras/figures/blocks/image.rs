@@ -5,14 +5,14 @@
 
 use std::fmt::Write as _;
 
+use raftarium_runs::svg::Colours;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_text::printable::one_line;
 
 use super::Locale;
 use super::html::{Element, Html};
-use crate::figure::{self, Answers, Findings, Table, words};
 use crate::story::{FigurePart, Painter, PictureOptions, Slide, SlideArea, StoryPerformance};
-use crate::svg::Colours;
-use crate::text::printable::one_line;
+use crate::tables::{self, Answers, Findings, Table, words};
 
 /// A picture for a place that runs no scripts.
 pub struct Image {
@@ -51,7 +51,7 @@ impl Image {
 
     /// Doubles the picture's size, as far as it then fits an area. An image in Markdown can't be given a size.
     #[must_use]
-    pub fn enlarged_within(mut self, area: SlideArea) -> Self {
+    pub(crate) fn enlarged_within(mut self, area: SlideArea) -> Self {
         let view = format!("0 0 {} {}", self.width, self.height);
         let width_at_full_height = self.width * area.height / self.height;
         let width = (2 * self.width).min(area.width).min(width_at_full_height);
@@ -156,7 +156,7 @@ pub(super) fn of_table(
         description = description.then(Text::list(Join::Sentences, spoken));
         shown_answers = Some(answers);
     }
-    let picture = figure::sized_svg(
+    let picture = tables::sized_svg(
         table,
         shown_answers,
         findings,

@@ -34,18 +34,18 @@ mod story_html;
 mod table_html;
 
 pub use block::{Block, BlockKind};
-pub use finding::{BlockFinding, Severity};
+pub(crate) use finding::BlockFinding;
+pub use finding::Severity;
 pub use frames::legend_before;
-pub use html::Html;
+pub(crate) use html::Html;
 pub use image::Image;
 pub use options::BlockOptions;
-pub use still::{PrintedFigure, Sheet};
-pub use story_html::printed_pictures;
-
+use raftarium_runs::svg::Translate;
 use raftarium_sentence::Text;
-
-use crate::svg::Translate;
-use crate::text::printable::one_line;
+use raftarium_text::printable::one_line;
+pub(crate) use still::PrintedFigure;
+pub use still::Sheet;
+pub use story_html::printed_pictures;
 
 /// The width of a printed picture, in pixels. The smallest text then keeps 7 pt, even if the page shrinks the picture
 /// to 15 cm.

@@ -8,8 +8,8 @@
 use std::ops::Range;
 
 use super::Locale;
-use crate::figure::first_line;
 use crate::story::{Layout, PictureOptions, SlideArea, StoryView};
+use crate::tables::first_line;
 
 /// The options of one block. `docs/src/stories.md` explains them to authors.
 #[derive(Default)]

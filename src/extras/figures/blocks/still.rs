@@ -14,8 +14,8 @@
 use super::block::BlockContent;
 use super::image::{self, Image};
 use super::{Block, Locale, Severity};
-use crate::figure::Findings;
 use crate::story::{Layout, Painter, PictureOptions, SlideArea, SlidePaging, StoryView};
+use crate::tables::Findings;
 
 /// A table's sentences have 12 pixels. A slide must enlarge them to this share at least, or the author is warned.
 const TABLE_PERCENT_MIN: i32 = 115;
@@ -49,7 +49,7 @@ impl Block<'_> {
     }
 
     /// Draws the picture of [`Self::image`] at another width.
-    pub fn image_of_width(&mut self, width: i32, locale: Locale) -> Option<Image> {
+    pub(crate) fn image_of_width(&mut self, width: i32, locale: Locale) -> Option<Image> {
         let mut options = self.options.for_painter(width, locale);
         let follows_page = self.options.theme.is_none();
         if follows_page {
@@ -76,7 +76,7 @@ impl Block<'_> {
     }
 
     /// Switches to the view that the author has chosen for paper, as with `print=logs`, if there is one.
-    pub fn use_print_view(&mut self) {
+    pub(crate) fn use_print_view(&mut self) {
         if let Some(view) = self.options.print_view {
             self.options.picture.view = view;
         }

@@ -17,6 +17,7 @@
 //!
 //! A *changed rule* is a way in which the story's Raft differs from the usual one, such as a deliberate bug.
 
+use raftarium_runs::svg::Translate;
 use raftarium_sentence::{Text, sentence};
 
 use super::figure_html::{NARROW, WIDE};
@@ -24,7 +25,6 @@ use super::frames::{FramePlace, StoryFrame, frames};
 use super::html::{Element, Html, details, div};
 use super::{BlockFinding, BlockOptions, Locale, PAPER_WIDTH, controls, slide_html};
 use crate::story::{Layout, Painter, PictureOptions, StoryPerformance, StoryView};
-use crate::svg::Translate;
 
 /// The limit on the shown steps, each of which adds some tens of kilobytes to its page.
 const STEPS_MAX: usize = 200;

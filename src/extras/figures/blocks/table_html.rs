@@ -10,8 +10,8 @@ use super::html::{Element, Html, details, div};
 use super::image::logs_in_words;
 use super::options::AnswerMode;
 use super::{BlockOptions, Locale, controls};
-use crate::figure::{Answers, Table, inline, words};
 use crate::story::Layout;
+use crate::tables::{Answers, Table, inline, words};
 
 /// The room for the rows on a slide, before the style sheet enlarges them.
 const SLIDE_WIDTH: i32 = 800;

@@ -3,11 +3,12 @@
 
 use std::str::FromStr;
 
+use raftarium_runs::svg::Colours;
+
 use super::grammar::Statement;
 use super::script::Script;
 use super::{Hidden, Layout, PictureOptions, StoryView};
-use crate::figure::first_line;
-use crate::svg::Colours;
+use crate::tables::first_line;
 
 /// The options of a first line that apply to an SVG file.
 const OF_A_PICTURE: [&str; 8] = [
@@ -138,7 +139,7 @@ fn width_in_pixels(text: &str) -> Option<i32> {
     clippy::cast_possible_truncation,
     reason = "the cast saturates, and the callers limit the result"
 )]
-pub fn length_in_pixels(text: &str) -> Option<i32> {
+pub(crate) fn length_in_pixels(text: &str) -> Option<i32> {
     let number = text.trim_end_matches(|sign: char| sign.is_ascii_alphabetic());
     let pixels_per_unit = match &text[number.len()..] {
         "" | "px" => 1.0,

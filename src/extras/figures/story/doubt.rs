@@ -3,7 +3,7 @@
 use raftarium_sentence::{Text, sentence};
 use serde::{Serialize, Serializer};
 
-use crate::figure::{Doubt, words};
+use crate::tables::{Doubt, words};
 
 /// A doubt with its place. Notes count lines from the top of their file, so the message does not name the line.
 #[derive(Clone, Debug, PartialEq, Eq)]

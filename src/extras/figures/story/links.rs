@@ -1,7 +1,9 @@
 //! Packs a story's text into the fragment of an address, and unpacks it. A link thus needs no server to store the story.
 
+use raftarium_input::link::is_link_of;
+use raftarium_runs::link::{LinkError, pack_as, unpack_as};
+
 use super::check_syntax;
-use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 
 /// The prefix of a link's fragment. The version of the language follows it.
 const LINK_PREFIX: &str = "story.";

@@ -48,25 +48,28 @@ mod tokens;
 pub(crate) mod typos;
 mod wording;
 
-pub use attributes::{attributes, length_in_pixels};
+pub use attributes::attributes;
+pub(crate) use attributes::length_in_pixels;
 pub use completion::completions;
 pub use doubt::StoryDoubt;
 pub use links::{is_link, link, open, unpacked};
+pub(crate) use painter::ScreenQuestion;
 pub use painter::{
-    FigurePart, Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenQuestion,
-    ScreenStep, Slide, SlideArea, SlidePaging, SlideWarning, Slides, StoryView, UnansweredStep,
+    FigurePart, Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenStep, Slide,
+    SlideArea, SlidePaging, Slides, StoryView, UnansweredStep,
 };
 pub use performance::{
-    Mark, MessageFate, Origin, PerformedEvent, PerformedStep, Premises, QuestionSubject,
-    ReplicaChange, RetoldLine, Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance,
-    StoryQuestion, StoryRule,
+    Mark, MessageFate, Origin, PerformedEvent, PerformedStep, StoryMessage, StoryPerformance,
+    StoryQuestion,
+};
+pub(crate) use performance::{
+    Premises, QuestionSubject, ReplicaChange, RetoldLine, Seat, StoryEntry, StoryError, StoryRule,
 };
 pub use performing::perform;
 pub use recordings::{recording, take_over};
+use script::Script;
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};
-
-use script::Script;
 
 /// A limit on the steps to play that no story reaches.
 const ALL_STEPS: usize = usize::MAX;

@@ -8,7 +8,7 @@ use raftarium_sentence::sentence;
 use super::advice::Adviser;
 use super::script::Script;
 use super::{ALL_STEPS, Bugs, StoryDoubt, StoryError, StoryPerformance, director};
-use crate::figure::first_line;
+use crate::tables::first_line;
 
 /// The number of rules, and of lost votes, whose effect is checked. Each costs another performance.
 const VARIATIONS_MAX: usize = 4;

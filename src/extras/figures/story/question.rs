@@ -7,11 +7,11 @@
 //! | `? A leads: Has A won? # yes` | `A leads` | `Has A won?` |
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_text::printable::printed;
 
 use super::grammar::{Claim, Statement, statement};
 use super::tokens::tokens;
 use super::wording::WordedLine;
-use crate::text::printable::printed;
 
 /// The signs that begin a question. Chinese keyboards type the full-width form.
 const QUESTION_MARKS: [char; 2] = ['?', '？'];

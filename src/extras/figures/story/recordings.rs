@@ -3,11 +3,11 @@
 //! A mere table of logs, such as `A: 1 1` and `B: 1`, gets the recording of a run that produces those logs.
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::Recording;
 
 use super::script::Script;
 use super::{ALL_STEPS, Bugs, StoryError, director, is_story, perform, unpacked};
-use crate::figure::{STEPS_MAX, Table, words};
-use crate::sim::Recording;
+use crate::tables::{STEPS_MAX, Table, words};
 
 /// Returns a recording that opens as an ordinary cluster after this many steps.
 ///

@@ -14,6 +14,9 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::log::{CELL_PADDING, LogPainter, SWATCH, TERM_FONT, swatch};
+use raftarium_runs::svg::typeset::Font;
+use raftarium_runs::svg::{Colours, Svg, Translate, fitting, share};
 use raftarium_sentence::Text;
 
 use super::labels::{fate_label, highest_term};
@@ -21,9 +24,6 @@ use super::svg::{
     BASELINE, FATES, GAP, MARGIN, PROSE, ROW, TOP, draw_indexes, draw_row, log_painter, style_of,
 };
 use super::{Answers, Table, words};
-use crate::svg::log::{CELL_PADDING, LogPainter, SWATCH, TERM_FONT, swatch};
-use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, Translate, fitting, share};
 
 /// The distance between the lines of a note below a row.
 const NOTE_LINE: i32 = 15;

@@ -7,33 +7,24 @@
 //! A message carries one entry, so cutting a link stops a follower at any prefix. Each command has its own client,
 //! which leaves before it could send the command again.
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::{LogIndex, Replica, ReplicaId, Role};
+use raftarium_runs::table_run::TIMEOUT_TICKS;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::{Batch, Latency, LinkQuality, Scenario, Timers, Timing, Workload};
+use raftarium_sim::{Moment, Recorder, Recording, ShownMoment, World};
+
 use super::moves::{Log, Move, rank};
 use super::past::History;
 use super::run::RunError;
 use super::table::Table;
-use crate::flaw::Flaw;
-use crate::kv::{ClientId, Operation};
-use crate::raft::{LogIndex, Replica, ReplicaId, Role};
-use crate::sim::action::{Action, Target};
-use crate::sim::scenario::{Batch, Latency, LinkQuality, Scenario, Timers, Timing, Workload};
-use crate::sim::{Moment, Recorder, Recording, ShownMoment, World};
 
 const LATENCY_US: u64 = 10_000;
 /// Enough time for a disk write and the message that follows it.
 const HOP_US: u64 = 13_000;
-/// The longest election timeout that a scenario allows.
-const TIMEOUT_TICKS: u32 = 10_000;
 /// The latest time of a run. It ends before any election timeout, and bounds the work.
 const END_US: u64 = 99_000_000;
-
-/// True if this is the scenario of a figure's run whose leaders write no opening no-op. The paper's Figure 2 requires
-/// none, so such a run should not be presented as breaking a rule.
-pub fn omits_no_ops(scenario: &Scenario) -> bool {
-    scenario.flaw == Some(Flaw::NoEntryAtStart)
-        && !scenario.candidates_catch_up
-        && scenario.batch.entries_max == 1
-        && scenario.timing.election_timeout_ticks_min == TIMEOUT_TICKS
-}
 
 impl Table {
     /// Returns a recording that opens as an ordinary cluster with these logs. It chooses the contents of unknown logs.
@@ -213,7 +204,7 @@ impl<'a> Cluster<'a> {
     fn recording(&self) -> Recording {
         let Moment { events, at_us } = self.now();
         Recording {
-            format: crate::sim::FORMAT,
+            format: raftarium_sim::FORMAT,
             end: Some(self.now()),
             shown: Some(ShownMoment {
                 branch: 0,

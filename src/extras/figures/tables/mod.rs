@@ -45,11 +45,11 @@ pub mod words;
 
 pub use answers::{Answers, Ballot, Fate, STEPS_MAX};
 pub(crate) use live::assignment;
-pub use live::omits_no_ops;
-pub use obstacle::{FigureCell, Obstacle};
+pub use obstacle::Obstacle;
 pub(crate) use parse::half_width;
 pub use parse::{Doubt, DoubtKind, Reading, TEXT_BYTES_MAX, TableError};
 pub(crate) use run::RUN_FIRST_INDEX_MAX;
 pub use run::{RunError, RunRequest};
-pub use svg::{Findings, SizedSvg, sized_svg, svg};
+pub use svg::svg;
+pub(crate) use svg::{Findings, sized_svg};
 pub use table::{Entry, Row, Table};

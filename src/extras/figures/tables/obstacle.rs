@@ -25,6 +25,7 @@ pub struct FigureCell {
     derive(tsify::Tsify),
     tsify(rename = "FigureObstacle")
 )]
+#[expect(missing_docs, reason = "each variant's sentence explains its fields")]
 pub enum Obstacle {
     /// A log lacks an entry, but has a later one.
     Gap { at: FigureCell },

@@ -19,6 +19,7 @@ pub(crate) const RUN_FIRST_INDEX_MAX: usize = 500;
     derive(tsify::Tsify),
     tsify(rename = "FigureRunRequest")
 )]
+#[expect(missing_docs, reason = "each variant's sentence explains its fields")]
 pub enum RunRequest {
     /// The history alone.
     History {},
@@ -33,6 +34,7 @@ pub enum RunRequest {
 /// The reason why there is no run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", super::words::no_run(self).english())]
+#[expect(missing_docs, reason = "the sentences in `words` explain the variants")]
 pub enum RunError {
     Impossible,
     Undecided,

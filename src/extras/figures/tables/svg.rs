@@ -1,14 +1,15 @@
 //! Draws a table as a self-contained SVG file.
 
+use raftarium_runs::svg::log::{
+    CELL_HEIGHT, CELL_PADDING, CellSizes, CellStyle, LogPainter, SWATCH, TERM_FONT, swatch,
+};
+use raftarium_runs::svg::typeset::Font;
+use raftarium_runs::svg::{Colours, Svg, Translate, times};
+
 use super::answers::{Answers, Fate};
 use super::labels::{fate_label, highest_term};
 use super::table::{Entry, Row, Table};
 use super::words;
-use crate::svg::log::{
-    CELL_HEIGHT, CELL_PADDING, CellSizes, CellStyle, LogPainter, SWATCH, TERM_FONT, swatch,
-};
-use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, Translate, times};
 
 pub(super) const MARGIN: i32 = 20;
 /// The top of the first row, below the indexes.
@@ -41,25 +42,22 @@ pub fn svg(
 }
 
 /// The sentences below a table with answers.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Findings {
+pub(crate) enum Findings {
     All,
     /// Only whether the logs can occur, and who can win. A slide needs the room for the rows, which show the fates too.
     Brief,
 }
 
 /// An SVG file with its size in CSS pixels.
-#[doc(hidden)]
-pub struct SizedSvg {
-    pub svg: String,
-    pub width: i32,
-    pub height: i32,
+pub(crate) struct SizedSvg {
+    pub(crate) svg: String,
+    pub(crate) width: i32,
+    pub(crate) height: i32,
 }
 
 /// Draws the table as [`svg`] does, and also returns its size.
-#[doc(hidden)]
-pub fn sized_svg(
+pub(crate) fn sized_svg(
     table: &Table,
     answers: Option<&Answers>,
     findings: Findings,

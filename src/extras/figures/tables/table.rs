@@ -85,7 +85,7 @@ impl Table {
     }
 
     /// Returns the highest term of any entry, or 0.
-    pub fn highest_shown_term(&self) -> u32 {
+    pub(crate) fn highest_shown_term(&self) -> u32 {
         let entries = self.rows.iter().flat_map(Row::entries);
         entries.map(|(_, entry)| entry.term).max().unwrap_or(0)
     }

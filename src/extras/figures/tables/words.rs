@@ -44,7 +44,7 @@ pub fn doubt(doubt: &Doubt) -> Text {
 }
 
 /// Says which reading was taken, and how to write the other.
-pub fn doubted_reading(doubt: &Doubt) -> Text {
+pub(crate) fn doubted_reading(doubt: &Doubt) -> Text {
     let text = &doubt.text;
     match doubt.kind {
         DoubtKind::NoRuler => sentence!(doubt_no_ruler, text),

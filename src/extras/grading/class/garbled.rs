@@ -1,10 +1,11 @@
 //! Refuses the teacher's lists and tables if they are not valid text, because their names go into the gradebook.
 
+use raftarium_sim::scenario::ScenarioError;
+
 use super::is_exercise_file;
-use crate::grading::files::{Document, Unread, is_mail, without_extension};
-use crate::grading::matching::Matcher;
-use crate::grading::{codes, folders};
-use crate::sim::scenario::ScenarioError;
+use crate::files::{Document, Unread, is_mail, without_extension};
+use crate::matching::Matcher;
+use crate::{codes, folders};
 
 /// Fails if a garbled document is not a student's own. `files` are the documents that were taken for no list or table.
 pub(super) fn refuse_lists(

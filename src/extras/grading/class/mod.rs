@@ -4,10 +4,13 @@ mod garbled;
 mod sheets;
 mod source;
 
-pub(super) use self::source::Source;
-
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_runs::lesson::Lesson;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_text::printable::printed;
+
+pub(super) use self::source::Source;
 use super::columns::{Columns, Evidence, TableKind};
 use super::entry::Entry;
 use super::files::{Document, Documents, is_mail, without_extension};
@@ -15,9 +18,6 @@ use super::lines::{self, Line};
 use super::matching::{Answers, Doubt, Matched, Matcher};
 use super::table::Table;
 use super::{GradingOptions, codes, folders, list};
-use crate::lesson::Lesson;
-use crate::sim::scenario::ScenarioError;
-use crate::text::printable::printed;
 
 /// Everything that was handed in.
 #[derive(Clone, Debug, Default)]

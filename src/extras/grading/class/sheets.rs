@@ -1,9 +1,9 @@
 //! Decides which sheets of a workbook belong to the class. The others may have notes, statistics, or last year's class.
 
-use crate::grading::columns::{Columns, Evidence};
-use crate::grading::files::Document;
-use crate::grading::table::Table;
-use crate::grading::{GradingOptions, codes, lines};
+use crate::columns::{Columns, Evidence};
+use crate::files::Document;
+use crate::table::Table;
+use crate::{GradingOptions, codes, lines};
 
 /// Whether a sheet is used, and why.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,30 +2,31 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_runs::lesson::Lesson;
+use raftarium_text::printable::printed;
+
 use super::completed;
-use crate::grading::columns::{Columns, TableKind};
-use crate::grading::entry::Entry;
-use crate::grading::table::Table;
-use crate::grading::{lines, moodle};
-use crate::lesson::Lesson;
-use crate::text::printable::printed;
+use crate::columns::{Columns, TableKind};
+use crate::entry::Entry;
+use crate::table::Table;
+use crate::{lines, moodle};
 
 /// An input table, with the meaning of its columns and the file format that is needed to write it back.
 #[derive(Clone, Debug)]
-pub(in crate::grading) struct Source {
-    pub(in crate::grading) table: Table,
-    pub(in crate::grading) columns: Columns,
-    pub(in crate::grading) line_end: &'static str,
-    pub(in crate::grading) is_plain_utf_8: bool,
+pub(crate) struct Source {
+    pub(crate) table: Table,
+    pub(crate) columns: Columns,
+    pub(crate) line_end: &'static str,
+    pub(crate) is_plain_utf_8: bool,
     /// True if the table has students' answers, although none of them is a code.
     pub(super) is_form_without_codes: bool,
     /// The name of the table's first file or sheet in a warning.
-    pub(in crate::grading) title: String,
+    pub(crate) title: String,
 }
 
 impl Source {
     /// True if the table has a row for each student of the class, whether or not they have handed something in.
-    pub(in crate::grading) fn is_class_list(&self) -> bool {
+    pub(crate) fn is_class_list(&self) -> bool {
         self.is_importable() || !self.has_answers()
     }
 

@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_runs::lesson::Lesson;
+
 use super::Columns;
-use crate::grading::files::{Document, without_extension};
-use crate::grading::names::{self, is_name, is_uncased};
-use crate::grading::number::Number;
-use crate::grading::table::{Row, Table, is_account, is_identifier};
-use crate::grading::{GradingOptions, codes, lines};
-use crate::lesson::Lesson;
+use crate::files::{Document, without_extension};
+use crate::names::{self, is_name, is_uncased};
+use crate::number::Number;
+use crate::table::{Row, Table, is_account, is_identifier};
+use crate::{GradingOptions, codes, lines};
 
 /// The number of different texts, and of rows in a table, that are enough to show what a column holds.
 const TEXTS_MAX: usize = 20_000;
@@ -25,7 +26,7 @@ const NAME_COLUMNS_MAX: usize = 3;
 
 /// The paths, lines and cells in which a column's values are looked for.
 #[derive(Default)]
-pub(in crate::grading) struct Evidence {
+pub(crate) struct Evidence {
     texts: BTreeSet<String>,
     /// The numbers of the texts that have each word.
     words: BTreeMap<String, BTreeSet<usize>>,
@@ -36,7 +37,7 @@ pub(in crate::grading) struct Evidence {
 }
 
 impl Evidence {
-    pub(in crate::grading) fn of_submissions(
+    pub(crate) fn of_submissions(
         documents: &[Document],
         exercise: &Lesson,
         options: &GradingOptions,
@@ -64,7 +65,7 @@ impl Evidence {
         evidence
     }
 
-    pub(in crate::grading) fn add_table(&mut self, table: &Table, columns: &Columns) {
+    pub(crate) fn add_table(&mut self, table: &Table, columns: &Columns) {
         for row in rows(table) {
             self.sources += 1;
             self.add(&joined(row, &columns.name));
@@ -75,7 +76,7 @@ impl Evidence {
     }
 
     /// Counts the rows whose name, number, address or login occurs in the texts.
-    pub(in crate::grading) fn students_in(&self, table: &Table, columns: &Columns) -> usize {
+    pub(crate) fn students_in(&self, table: &Table, columns: &Columns) -> usize {
         let mut columns = columns.clone();
         columns.complete_list(table, self, 1);
         let is_known = |row: &&Row| {
@@ -148,7 +149,7 @@ impl Evidence {
 
 impl Columns {
     /// True if a table has names, and beside them numbers or addresses.
-    pub(in crate::grading) fn lists_students(&self, table: &Table) -> bool {
+    pub(crate) fn lists_students(&self, table: &Table) -> bool {
         let is_usual = |test: &dyn Fn(&Row) -> bool| {
             2 * rows(table).filter(|row| test(row)).count() > rows(table).count()
         };
@@ -169,12 +170,7 @@ impl Columns {
 
     /// Finds the columns of a class list that its headings have not shown. `lists` is the number of class lists, each of
     /// which may have only its share of the senders.
-    pub(in crate::grading) fn complete_list(
-        &mut self,
-        table: &Table,
-        submissions: &Evidence,
-        lists: usize,
-    ) {
+    pub(crate) fn complete_list(&mut self, table: &Table, submissions: &Evidence, lists: usize) {
         self.find_names(table, submissions);
         let unique: Vec<(usize, BTreeSet<&str>)> = self
             .without_codes(table)
@@ -235,7 +231,7 @@ impl Columns {
     }
 
     /// Finds the columns of a form that its headings have not shown.
-    pub(in crate::grading) fn complete_form(&mut self, table: &Table, lists: &Evidence) {
+    pub(crate) fn complete_form(&mut self, table: &Table, lists: &Evidence) {
         self.find_names(table, lists);
         if self
             .number

@@ -3,19 +3,19 @@
 mod content;
 mod points;
 
-pub(super) use self::content::Evidence;
-use super::names::is_name;
-
 use std::collections::BTreeSet;
 
+use raftarium_runs::lesson::{is_exercise, seed_of_number};
+use raftarium_text::printable::printed;
+
+pub(super) use self::content::Evidence;
 use super::entry::{Entry, excerpt};
 use super::files::Unread;
 use super::lines::{OMISSION, has_word, is_among, without_markup, words};
+use super::names::is_name;
 use super::number::{Number, without_empty_decimals};
 use super::table::{Row, Table, is_account};
 use super::{GradingOptions, codes, moodle};
-use crate::lesson::{is_exercise, seed_of_number};
-use crate::text::printable::printed;
 
 // The headings below are in the form that `key` returns.
 /// The headings that can only mean a student number. “ID” and “Number” are left out, because they can also

@@ -1,25 +1,25 @@
 //! Finds the columns that the teacher may mean by the title of an assignment.
 
-use crate::grading::lines::{has_word, is_among, words};
-use crate::grading::table::Table;
+use crate::lines::{has_word, is_among, words};
+use crate::table::Table;
 
 /// The characters with which a platform begins its own part of a heading, such as the maximum or an id.
 const BRACKETS: [char; 5] = ['(', '[', '<', '|', '（'];
 
 /// The columns whose headings have a title.
 #[derive(Default)]
-pub(in crate::grading) struct Titled {
+pub(crate) struct Titled {
     /// The title is set apart, as in “Homework 1: Raft (907)” or “Assignment: Homework 1 (Real)”.
-    pub(in crate::grading) clear: Vec<usize>,
+    pub(crate) clear: Vec<usize>,
     /// The clear columns with further words of the teacher's, which may be a subtitle, or else “Bonus” or “late days”.
-    pub(in crate::grading) qualified: Vec<usize>,
+    pub(crate) qualified: Vec<usize>,
     /// The heading goes on with other words, as in “Homework 1 Bonus”, so it may be another assignment's.
-    pub(in crate::grading) similar: Vec<usize>,
+    pub(crate) similar: Vec<usize>,
 }
 
 impl Table {
     /// Compares whole words, so that “Homework 1” is not found in “Homework 10”.
-    pub(in crate::grading) fn columns_titled(&self, title: &str) -> Titled {
+    pub(crate) fn columns_titled(&self, title: &str) -> Titled {
         let (title, mut titled) = (words(title), Titled::default());
         for (column, heading) in self
             .headings()

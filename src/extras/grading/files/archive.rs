@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use raftarium_input::decode_lossy;
 use rawzip::{CompressionMethod, ZipArchive};
 
-use crate::grading::lines::PATTERNS;
+use crate::lines::PATTERNS;
 
 /// The contents of a zip archive.
 pub(super) struct Archive<'a> {

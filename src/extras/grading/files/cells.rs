@@ -21,7 +21,7 @@ pub(super) fn position(reference: &str) -> (usize, usize) {
 pub(super) fn add_codes(cell: &mut String, source: &str) {
     let mut found = codes::in_answer(source);
     // A heading may link to the exercise.
-    found.retain(|code| !crate::lesson::is_exercise(code));
+    found.retain(|code| !raftarium_runs::lesson::is_exercise(code));
     if found.is_empty()
         || codes::in_answer(cell)
             .iter()

@@ -13,16 +13,16 @@ use std::collections::BTreeMap;
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use raftarium_input::{NotTextError, decode, decode_lossy};
+use raftarium_text::printable::printed;
 use rawzip::CompressionMethod;
 
 use self::archive::{Archive, Member, is_archive};
 use self::xlsx::Worksheet;
 use super::codes;
 use super::lines::{self, LINE_BYTES_MAX, SEPARATORS};
-use crate::text::printable::printed;
 
 /// The maximum size in bytes of a file that is not a zip archive, and of each file inside an archive.
-pub const CODES_BYTES_MAX: usize = 16 * 1024 * 1024;
+pub(crate) const CODES_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// The maximum size of a zip archive, of all large files together, and of all other files together, in bytes.
 const ALL_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// The maximum number of files, including those in archives.

@@ -3,21 +3,21 @@
 use std::collections::BTreeSet;
 
 use raftarium_input::by_hand;
+use raftarium_sim::scenario::ScenarioError;
+use raftarium_text::printable::printed;
 use serde_json::{Map, Value};
 
 use super::roster::{Doubt, Match};
 use super::{Matched, Matcher, Student};
-use crate::grading::GradingOptions;
-use crate::grading::entry::Entry;
-use crate::grading::files::without_extension;
-use crate::grading::lines::is_lost;
-use crate::grading::points::Points;
-use crate::sim::scenario::ScenarioError;
-use crate::text::printable::printed;
+use crate::GradingOptions;
+use crate::entry::Entry;
+use crate::files::without_extension;
+use crate::lines::is_lost;
+use crate::points::Points;
 
 /// The teacher's decisions, which take precedence over the rule and the replay.
 #[derive(Debug, Default)]
-pub(in crate::grading) struct Answers {
+pub(crate) struct Answers {
     /// The key of a submission, and its owners. A submission that names itself gets a row of its own.
     pub(super) owners: Vec<(String, Vec<String>)>,
     /// A student, and their points.
@@ -31,7 +31,7 @@ pub const ANSWERS_BYTES_MAX: usize = 1 << 18;
 
 impl Answers {
     /// Reads the answers for the exercise with this title.
-    pub(in crate::grading) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
+    pub(crate) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
         let invalid = |reason: String| ScenarioError::new("answers", printed(&reason));
         let strict = by_hand(text);
         let file = serde_json::from_str(strict.as_deref().unwrap_or(text));
@@ -78,7 +78,7 @@ impl Answers {
     }
 
     /// Gives each option that is not set its saved value. Returns the names of those options.
-    pub(in crate::grading) fn complete(
+    pub(crate) fn complete(
         &self,
         options: &mut GradingOptions,
     ) -> Result<Vec<&str>, ScenarioError> {

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::roster::{Doubt, Match, Roster};
-use crate::grading::entry::{Entry, Origin};
+use crate::entry::{Entry, Origin};
 
 /// Returns, for each submission, the outermost folder with which it is asked about, if any. A folder ends in a slash.
 pub(super) fn of_one_sender(

@@ -4,12 +4,12 @@
 //! in common, but mostly the same names, are two views of one class: the unique names are then the identifier.
 
 use super::Matcher;
-use crate::grading::entry::Entry;
-use crate::grading::names::{self, is_name};
+use crate::entry::Entry;
+use crate::names::{self, is_name};
 
 impl Matcher {
     /// Adds another class list, which may have further students, or further details of the same students.
-    pub(in crate::grading) fn add_list(&mut self, rows: &[Entry], title: &str, paths: &[&str]) {
+    pub(crate) fn add_list(&mut self, rows: &[Entry], title: &str, paths: &[&str]) {
         let own = super::Roster::new(rows.to_vec(), &[]);
         let only_namesake = |row: &Entry| match (self.roster.named(row), own.named(row)) {
             ([student], [_]) => Some(*student).filter(|student| {

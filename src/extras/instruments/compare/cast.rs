@@ -4,11 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::{Action, Target};
-use crate::sim::scenario::Scenario;
-use crate::sim::scenario::concern::Named;
+use raftarium_raft::ReplicaId;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::scenario::concern::Named;
 
 /// Maps each replica of the recorded run to the replica that takes its place in this run.
 pub(super) struct Cast(BTreeMap<ReplicaId, ReplicaId>);

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::{Replica, Role, Term};
+use raftarium_sim::World;
+use raftarium_sim::notice::TraceEvent;
 use serde::Serialize;
-
-use crate::raft::{Replica, Role, Term};
-use crate::sim::World;
-use crate::sim::notice::TraceEvent;
 
 /// A number that runs are compared by: the field of [`Measured`] with the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -9,14 +9,14 @@ mod gauge;
 mod situation;
 mod statistics;
 
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Protocol, ScenarioError, Timers};
 use serde::{Deserialize, Serialize};
 
 pub use self::gauge::{Measure, Measured};
 use self::situation::Script;
-pub use self::situation::{Mishap, Situation};
-pub use self::statistics::{Contrast, Difference, Spread};
-use crate::sim::Recording;
-use crate::sim::scenario::{Protocol, ScenarioError, Timers};
+pub(crate) use self::situation::Situation;
+pub use self::statistics::{Contrast, Difference};
 
 /// A request to compare two settings.
 #[derive(Clone, Debug, Deserialize)]

@@ -2,19 +2,19 @@
 
 use std::ops::Range;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::ratio::Ratio;
+use raftarium_sim::scenario::{
+    Latency, Rule, Scenario, ScenarioError, Story, TimedAction, Timing, Workload,
+};
+use raftarium_sim::{Intervention, Moment, Recording, ShownMoment, World};
 use serde::Deserialize;
 
 use super::cast::Cast;
 use super::gauge::{Gauge, Measured};
 use super::{CompareOrder, Tuning};
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::action::{Action, Target};
-use crate::sim::ratio::Ratio;
-use crate::sim::scenario::{
-    Latency, Rule, Scenario, ScenarioError, Story, TimedAction, Timing, Workload,
-};
-use crate::sim::{Intervention, Moment, Recording, ShownMoment, World};
 
 /// The longest stretch that is measured: one minute.
 const MEASURED_US_MAX: u64 = 60_000_000;

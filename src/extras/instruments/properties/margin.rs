@@ -1,13 +1,13 @@
 //! Margins show how close a property is to being violated. Like the checkers, they count the votes and log
 //! entries on disk, and not those in memory.
 
+use raftarium_raft::{Log, LogIndex, Membership, Position, ReplicaId, Term};
+use raftarium_sim::World;
+use raftarium_sim::property::{self, Property};
+use raftarium_sim::view::{ReplicaView, Status, View};
 use serde::Serialize;
 
 use super::trials::{Election, Trials};
-use crate::raft::{Log, LogIndex, Membership, Position, ReplicaId, Term};
-use crate::sim::World;
-use crate::sim::property::{self, Property};
-use crate::sim::view::{ReplicaView, Status, View};
 
 /// The number of voters in one voter set that meet some condition, and the size of that set. A joint
 /// configuration has two such counts, the new set's first.

@@ -7,15 +7,16 @@ mod trials;
 
 use raftarium_raft::source::cited;
 use raftarium_sentence::Text;
+use raftarium_sim::World;
+use raftarium_sim::lease::BrokenLease;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::property::{Property, WATCHED};
 use serde::Serialize;
 
-pub use self::margin::{Headcount, Margin};
-pub use self::trials::{Occasion, Trial, Trials};
+pub use self::margin::Margin;
+pub(crate) use self::trials::Trial;
+pub use self::trials::{Occasion, Trials};
 use super::follow::Observer;
-use crate::sim::World;
-use crate::sim::lease::BrokenLease;
-use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::property::{Property, WATCHED};
 
 /// One property at one moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

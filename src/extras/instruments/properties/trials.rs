@@ -6,16 +6,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use raftarium_raft::kv::Operation;
+use raftarium_raft::{LogIndex, Membership, Position, ReplicaId, Role, Term};
+use raftarium_sim::action::{Action, MessageId, Target};
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::property::{self, Property};
+use raftarium_sim::view::MessageKind;
+use raftarium_sim::{Moment, World};
 use serde::Serialize;
 
 use super::PropertyState;
-use crate::kv::Operation;
-use crate::raft::{LogIndex, Membership, Position, ReplicaId, Role, Term};
-use crate::sim::action::{Action, MessageId, Target};
-use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::property::{self, Property};
-use crate::sim::view::MessageKind;
-use crate::sim::{Moment, World};
 
 /// The number of recent candidacies whose votes are kept.
 const CANDIDACIES_MAX: usize = 128;

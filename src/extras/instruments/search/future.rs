@@ -1,16 +1,17 @@
 //! One future of a search: its moves, and whether it has reached the goal or violated a property.
 
+use raftarium_sim::action::Action;
+use raftarium_sim::lease::BrokenLease;
+use raftarium_sim::notice::{Stuck, TraceEvent};
+use raftarium_sim::property::{NO_STALE_READ, Property};
+use raftarium_sim::scenario::StoryEvent;
+use raftarium_sim::view::LinkView;
+use raftarium_sim::violation::Violation;
+use raftarium_sim::{Recorder, World, narration_event};
+
 use super::harm::Harm;
 use super::{FaultKind, SearchOrder};
-use crate::lab::past::{Past, election_us};
-use crate::sim::action::Action;
-use crate::sim::lease::BrokenLease;
-use crate::sim::notice::{Stuck, TraceEvent};
-use crate::sim::property::{NO_STALE_READ, Property};
-use crate::sim::scenario::StoryEvent;
-use crate::sim::view::LinkView;
-use crate::sim::violation::Violation;
-use crate::sim::{Recorder, World, narration_event};
+use crate::past::{Past, election_us};
 
 /// The maximum number of events in a future. A very busy world ends early, which leaves time for other
 /// futures.

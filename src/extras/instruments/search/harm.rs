@@ -1,11 +1,11 @@
 //! The harm that a flaw's description promises, where another violation may come first and stop the run.
 
-use crate::flaw::Flaw;
-use crate::sim::World;
-use crate::sim::property::{
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::World;
+use raftarium_sim::property::{
     ELECTION_SAFETY, EXACTLY_ONCE, LEADER_COMPLETENESS, LOG_MATCHING, PREPARED_SUCCESSOR, Property,
 };
-use crate::sim::scenario::RuleName;
+use raftarium_sim::scenario::RuleName;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Harm {

@@ -1,7 +1,7 @@
 //! “Break it from here” and “Can this happen?”: tries random futures of one moment until one violates a
 //! property or reaches a goal, and then shrinks that future.
 //!
-//! The [adversary](crate::adversary) generates busy worlds and changes their settings freely. Here the world
+//! The [adversary](raftarium_adversary) generates busy worlds and changes their settings freely. Here the world
 //! is the user's own and is often idle, so the search keeps its settings and adds its own requests.
 //!
 //! A flaw often breaks a lesser property before it does the harm that a reader expects. The search then goes on
@@ -13,14 +13,15 @@ mod harm;
 mod shrink;
 mod tally;
 
+use raftarium_raft::rng::Pcg32;
 use raftarium_sentence::Text;
+use raftarium_sim::{Goal, Intervention, Moment, Recording};
 use serde::{Deserialize, Serialize};
 
 use self::future::{Future, Move, Present};
-pub use self::tally::{FaultKind, Stopped, Tried};
+pub(crate) use self::tally::Tried;
+pub use self::tally::{FaultKind, Stopped};
 use super::past::{Past, RequestError, within};
-use crate::rng::Pcg32;
-use crate::sim::{Goal, Intervention, Moment, Recording};
 
 /// The number of events after which the search stops looking for a flaw's harm, and keeps the first violation.
 const HARM_EVENTS_MAX: u64 = 1_500_000;

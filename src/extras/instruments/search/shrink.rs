@@ -4,14 +4,15 @@
 //! another seed a timer may expire by itself, and a new solution may work quite differently. So shrinking
 //! also tries random variations.
 
+use raftarium_adversary::renumbered;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::Moment;
+use raftarium_sim::action::Action;
+
 use super::SearchReport;
 use super::draw::{self, draw_reseed, place};
 use super::future::{Future, Move};
-use crate::adversary::shrink::simpler::renumbered;
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::Moment;
-use crate::sim::action::Action;
 
 /// Shrinking ends when this many events, times `budget_factor`, have been simulated without finding a
 /// solution with fewer actions.

@@ -1,13 +1,13 @@
 //! Counts what a search has tried, so that the user can judge a search that found nothing.
 
 use raftarium_sentence::{Template, Text, template};
+use raftarium_sim::Moment;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::StoryEvent;
 use serde::{Deserialize, Serialize};
 
 use super::future::Future;
 use super::{Find, SearchReport};
-use crate::sim::Moment;
-use crate::sim::action::Action;
-use crate::sim::scenario::StoryEvent;
 
 include!(concat!(env!("OUT_DIR"), "/observed.rs"));
 

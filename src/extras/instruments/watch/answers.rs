@@ -6,21 +6,21 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_history::{Answer, Completion, History, Operation, Value};
+use raftarium_judge::Run;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{self, ClientId};
 use raftarium_sentence::Text;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::{Moment, World};
 use serde::Serialize;
 
 use super::backdrop::{Backdrop, lane};
 use super::labels::{Labels, labels};
-use crate::history::{self, Answer, Completion, History, Operation, Value};
-use crate::judge::{self, Run};
-use crate::kv::{self, ClientId};
-use crate::lab::follow::Observer;
-use crate::raft::ReplicaId;
-use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::{Moment, World};
+use crate::follow::Observer;
 
 /// The window size that the page uses, in operations.
-pub const WINDOW: usize = 3_000;
+pub(crate) const WINDOW: usize = 3_000;
 /// The linearizability search is abandoned after it has asked this many times, plus once per key, whether it
 /// may continue. That is about half a million steps.
 const POLLS_MAX: usize = 500;
@@ -125,7 +125,7 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
                 replica, answer, ..
             } = what
             {
-                completion = history::answered(answer);
+                completion = raftarium_history::answered(answer);
                 call.answered_by = Some(*replica);
             }
             call.ended = Some(End {
@@ -185,7 +185,7 @@ impl<const KEPT: usize> Listener<KEPT> {
     /// Creates the call of an operation. It begins no earlier than the end of its client's previous
     /// operation, even if it was requested before that.
     fn call(&self, client: ClientId, operation: &kv::Operation, since_us: u64) -> Call {
-        let (key, operation) = history::asked(operation);
+        let (key, operation) = raftarium_history::asked(operation);
         let last_ended = self.last_ended.get(&client).copied().unwrap_or_default();
         let free = Instant {
             rank: last_ended.rank + 1,
@@ -231,7 +231,7 @@ impl<const KEPT: usize> Listener<KEPT> {
         let lane = |client: u64| replicas + usize::try_from(client).unwrap_or(1) - 1;
         let mut polls = 0..POLLS_MAX + history.keys().len();
         let should_continue = || !self.has_lost_track && polls.next().is_some();
-        judge::answers::judge(
+        raftarium_judge::answers::judge(
             &mut run,
             &history,
             |place| moments[place - 1],
@@ -287,7 +287,7 @@ impl<const KEPT: usize> Listener<KEPT> {
 /// A history, with the moment of each of its events.
 struct TimedHistory {
     history: History,
-    moments: Vec<judge::answers::Moment>,
+    moments: Vec<raftarium_judge::answers::Moment>,
 }
 
 /// Builds a history of the calls and completions in time order.
@@ -312,7 +312,7 @@ fn history_of(calls: &[&Call]) -> TimedHistory {
         };
         added.expect("a client has one operation under way at a time");
         let node = completion.and(call.answered_by).map(lane);
-        moments.push(judge::answers::Moment { at_us: at.us, node });
+        moments.push(raftarium_judge::answers::Moment { at_us: at.us, node });
     }
     TimedHistory { history, moments }
 }

@@ -3,15 +3,14 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
+use raftarium_judge::run::{Clock, Fault, FaultKind, Role, Run, State};
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text, ToText, sentence};
-
-use crate::judge::run::{Clock, Fault, FaultKind, Role, Run, State};
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::Action;
-use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::scenario::LinkQuality;
-use crate::sim::view::{ReplicaView, RoleKind, Status, View};
+use raftarium_sim::World;
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::scenario::LinkQuality;
+use raftarium_sim::view::{ReplicaView, RoleKind, Status, View};
 
 include!(concat!(env!("OUT_DIR"), "/observed.rs"));
 

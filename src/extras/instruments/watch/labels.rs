@@ -1,10 +1,9 @@
 //! Labels the clients' operations for translation. A judged run has only English labels.
 
+use raftarium_history::{Answer, Completion, Operation, Record};
+use raftarium_judge::run;
 use raftarium_sentence::{Text, ToText, sentence};
 use serde::Serialize;
-
-use crate::history::{Answer, Completion, Operation, Record};
-use crate::judge::run;
 
 include!(concat!(env!("OUT_DIR"), "/observed.rs"));
 

@@ -5,15 +5,15 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_judge::Run;
 use raftarium_sentence::Text;
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::view::{Counters, ReplicaView};
+use raftarium_sim::{Moment, World};
 use serde::Serialize;
 
 use super::backdrop::Backdrop;
-use crate::judge::Run;
-use crate::lab::follow::Observer;
-use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::view::{Counters, ReplicaView};
-use crate::sim::{Moment, World};
+use crate::follow::Observer;
 
 /// A run has at most this many intervals.
 pub const INTERVALS_MAX: u64 = 400;

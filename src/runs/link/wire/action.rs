@@ -1,8 +1,9 @@
 //! The wire numbers of the actions and their fields. A number is never reused.
 
+use raftarium_raft::kv::Operation;
+use raftarium_sim::action::{Action, UnfinishedWrite};
+
 use super::bytes::{Form, Reader, Stopped, Wire, Writer, choice, names};
-use crate::kv::Operation;
-use crate::sim::action::{Action, UnfinishedWrite};
 
 // These are the same numbers as `Action::tag`, which the digest uses.
 choice!(Action, "an action" {

@@ -1,10 +1,11 @@
 //! The encoding of numbers, strings, lists, and the types with a special form.
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_sim::action::{MessageId, Target};
+use raftarium_sim::ratio::Ratio;
+
 use super::bytes::{Form, Reader, Stopped, Wire, Writer};
-use crate::kv::ClientId;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::action::{MessageId, Target};
-use crate::sim::ratio::Ratio;
 
 macro_rules! numbers {
     ($($type:ty),*) => {$(

@@ -138,10 +138,11 @@ impl Taken<'_> {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::NUMBER_MAX;
+    use raftarium_raft::rng::Pcg32;
+
     use super::super::bytes::{Reading, WireError};
     use super::*;
-    use crate::raft::NUMBER_MAX;
-    use crate::rng::Pcg32;
 
     fn bytes_of(column: &Column) -> Vec<u8> {
         let mut out = Writer::default();

@@ -3,8 +3,9 @@
 
 use std::sync::LazyLock;
 
+use raftarium_sim::scenario::{self, Scenario, demonstrations, shipped};
+
 use super::usual::Usual;
-use crate::sim::scenario::{self, Scenario, demonstrations, shipped};
 
 /// The name and the digest of each shipped scenario. They are precomputed, so that a build that only opens
 /// links does not need the code that writes them. `UPDATE_PINS=1 cargo test --lib link` regenerates the

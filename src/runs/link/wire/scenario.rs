@@ -1,14 +1,15 @@
 //! The wire numbers of a scenario's fields. A number is never reused.
 
-use super::bytes::{Form, Reader, Stopped, Wire, Writer, choice, names, record};
-use crate::flaw::Flaw;
-use crate::raft::ReplicaId;
-use crate::sim::scenario::{
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
+use raftarium_sim::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Party,
     Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, StoreSettings, Story,
     StoryEvent, StoryStep, TimedAction, Timers, Timing, Workload,
 };
-use crate::sim::view::MessageKind;
+use raftarium_sim::view::MessageKind;
+
+use super::bytes::{Form, Reader, Stopped, Wire, Writer, choice, names, record};
 
 // The rules have no number here, because `Said` holds them.
 record!(Scenario, "a field of the scenario" {

@@ -1,14 +1,15 @@
 //! The wire numbers of a link's contents other than the scenario and the actions. A number is never reused.
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Scenario;
+use raftarium_sim::{Moment, ShownMoment};
+
 use super::bytes::{Form, Key, Reader, Stopped, Wire, WireError, Writer, choice, record};
 use super::column::Column;
 use super::origin::{Origin, Shipped};
 use super::usual::{Usual, usual};
 use crate::link::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::Scenario;
-use crate::sim::{Moment, ShownMoment};
 
 /// The complete contents of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]

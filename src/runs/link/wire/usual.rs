@@ -3,17 +3,17 @@
 //! These values are part of the format: changing one would change the meaning of every existing link.
 //! Most settings take their usual values from their defaults, and the test below fails when such a default changes.
 
-use crate::flaw::Flaw;
-use crate::kv::{ClientId, Operation};
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::action::{Action, MessageId, Target, UnfinishedWrite};
-use crate::sim::ratio::Ratio;
-use crate::sim::scenario::{
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_sim::action::{Action, MessageId, Target, UnfinishedWrite};
+use raftarium_sim::ratio::Ratio;
+use raftarium_sim::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Party,
     Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, StoreSettings, Story,
     StoryEvent, StoryStep, TimedAction, Timers, Timing, Workload,
 };
-use crate::sim::view::MessageKind;
+use raftarium_sim::view::MessageKind;
 
 /// A type with a usual value, which a link omits.
 pub(in crate::link) trait Usual: Clone {

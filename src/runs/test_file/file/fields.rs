@@ -1,9 +1,9 @@
 //! Reads the fields of a test file one by one, and collects remarks on them.
 
 use raftarium_input::plain::counted;
+use raftarium_sim::scenario::ScenarioError;
 
 use super::tree::{Field, Tree, shown};
-use crate::sim::scenario::ScenarioError;
 
 /// The maximum number of remarks on one file. A final remark counts those left out.
 const REMARKS_MAX: usize = 20;

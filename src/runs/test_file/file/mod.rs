@@ -163,12 +163,12 @@ impl TestFile {
     }
 
     /// True if this many messages between replicas reach `max_packets` and end the run.
-    pub(crate) fn is_storm(&self, messages: u64) -> bool {
+    pub fn is_storm(&self, messages: u64) -> bool {
         messages >= self.max_packets
     }
 
     /// Returns an explanation if the file requires more messages than it allows, so that no run can pass.
-    pub(super) fn contradiction(&self) -> Option<String> {
+    pub fn contradiction(&self) -> Option<String> {
         let (max, min) = (self.max_packets, self.messages_min());
         (max * 1_000_000 < min.millionths).then(|| {
             format!(
@@ -192,7 +192,7 @@ impl TestFile {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::shipped;
+    use crate::test_file::shipped;
 
     const LEAST: &str = r#"{"lifetime": 30, "replicas": 5, "requests": 500, "tests": {
         "benchmarks": {"total_msgs": [900, 1200, 2000], "failures": [1, 2, 3],

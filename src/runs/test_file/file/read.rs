@@ -5,11 +5,12 @@
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
+use raftarium_sim::scenario::{Place, ScenarioError, from_json_of_size};
+
 use super::super::decimal::Decimal;
 use super::fields::{Fields, Remarks, Value, plain};
 use super::tree::{Tree, format_float};
 use super::{Benchmarks, Event, EventKind, TestFile, Tests};
-use crate::sim::scenario::{Place, ScenarioError, from_json_of_size};
 
 /// The maximum for `lifetime` and for each wait, in seconds.
 const SECONDS_MAX: u32 = 600;

@@ -2,9 +2,8 @@
 
 use std::fmt::{self, Write as _};
 
+use raftarium_text::printable::is_printed;
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
-
-use crate::text::printable::is_printed;
 
 /// A JSON value.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::{
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{
     DiskSettings, LinkQuality, Protocol, SnapshotSettings, Timers, Workload, shipped,
 };
-use raftarium::sim::{Recording, Timeline, World};
+use raftarium_sim::{Recording, Timeline, World};
 use serde_json::{Value, json};
 
 use super::chance::Chance;

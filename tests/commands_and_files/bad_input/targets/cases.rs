@@ -1,11 +1,11 @@
 //! Feeds in mutated recordings and adversary cases. Each is either refused with the location of the error, or
 //! replayed and judged.
 
-use raftarium::adversary::{Case, Failure};
-use raftarium::document::Document;
-use raftarium::sim::Timeline;
-use raftarium::sim::action::{Action, Target};
-use raftarium::sim::scenario::shipped;
+use raftarium_runs::case::{Case, Failure};
+use raftarium_runs::document::Document;
+use raftarium_sim::Timeline;
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::scenario::shipped;
 use serde_json::{Value, json};
 
 use super::chance::Chance;
@@ -41,7 +41,7 @@ pub(crate) fn cases(bytes: &[u8]) -> Came {
     };
     case.end.events = case.end.events.min(EVENTS_MAX);
     follow(&case);
-    match case.replay(|_| {}) {
+    match raftarium_adversary::replay(&case, |_| {}) {
         Err(error) => {
             assert!(!error.to_string().is_empty());
             Came::NotReplayed

@@ -1,6 +1,6 @@
 //! Turns bytes into decisions, so that the input bytes determine the whole test.
 
-use raftarium::raft::NUMBER_MAX;
+use raftarium_raft::NUMBER_MAX;
 
 pub(crate) struct Chance<'a> {
     bytes: &'a [u8],

@@ -1,9 +1,10 @@
 //! Feeds in mutated test files of the course. Each is either refused with the location of the error, or run,
 //! both for the table and as a scenario.
 
-use raftarium::course::{Choice, Run, Table, TestFile, formats, shipped};
-use raftarium::document::Document;
-use raftarium::sim::{Timeline, World};
+use raftarium_course::{Run, Table, formats};
+use raftarium_runs::document::Document;
+use raftarium_runs::test_file::{Choice, TestFile, shipped};
+use raftarium_sim::{Timeline, World};
 use serde_json::Value;
 
 use super::chance::Chance;

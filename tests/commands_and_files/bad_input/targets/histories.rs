@@ -1,6 +1,6 @@
 //! Feeds in mutated histories. Each is refused as invalid text or with a line number, or is judged.
 
-use raftarium::history::{History, HistoryError, Verdict};
+use raftarium_history::{History, HistoryError, Verdict};
 
 use super::chance::Chance;
 use super::json::{change, garble};

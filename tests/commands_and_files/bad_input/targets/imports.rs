@@ -1,7 +1,7 @@
 //! The files that `raftarium import` reads.
 
-use raftarium::judge::Run;
-use raftarium::judge::import::{self, File};
+use raftarium_import::File;
+use raftarium_judge::Run;
 
 use super::chance::Chance;
 use super::json::garble;
@@ -10,19 +10,19 @@ use super::json::garble;
 const SAMPLES: [(&str, &str); 9] = [
     (
         "out.txt",
-        include_str!("../../../../src/import/tests/readers/files/raft.log"),
+        include_str!("../../../../src/extras/import/tests/readers/files/raft.log"),
     ),
     (
         "own.jsonl",
-        include_str!("../../../../src/import/tests/readers/files/own.jsonl"),
+        include_str!("../../../../src/extras/import/tests/readers/files/own.jsonl"),
     ),
     (
         "store/history.edn",
-        include_str!("../../../../src/import/tests/readers/files/store/history.edn"),
+        include_str!("../../../../src/extras/import/tests/readers/files/store/history.edn"),
     ),
     (
         "store/node-logs/n0.log",
-        include_str!("../../../../src/import/tests/readers/files/store/node-logs/n0.log"),
+        include_str!("../../../../src/extras/import/tests/readers/files/store/node-logs/n0.log"),
     ),
     (
         "page.html",
@@ -79,7 +79,7 @@ pub(crate) fn imports(bytes: &[u8]) -> bool {
     let files: Vec<File> = (0..=chance.below(3))
         .map(|_| damaged(&mut chance))
         .collect();
-    match import::read(&files) {
+    match raftarium_import::read(&files) {
         Ok(run) => assert_sound(&run),
         Err(error) => {
             assert!(!error.to_string().is_empty());

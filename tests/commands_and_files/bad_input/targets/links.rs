@@ -1,9 +1,9 @@
 //! Feeds in mutated addresses. Each is either refused with a message, or is a link that round-trips and whose
 //! world can be replayed.
 
-use raftarium::link::{self, LinkError, Shared};
-use raftarium::sim::action::{Action, Target};
-use raftarium::sim::{Recording, Timeline};
+use raftarium_runs::link::{self, LinkError, Shared};
+use raftarium_sim::action::{Action, Target};
+use raftarium_sim::{Recording, Timeline};
 use serde_json::json;
 
 use super::cases::good;

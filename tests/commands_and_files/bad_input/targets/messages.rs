@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use raftarium::raft::{
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{
     Body, Compact, Config, Durable, Entries, Entry, Input, Lease, LogIndex, Membership, Message,
     NUMBER_MAX, Payload, Position, Replica, ReplicaId, Replication, Settings, Term, VotePurpose,
 };
-use raftarium::rng::Pcg32;
 
 use super::chance::Chance;
 

@@ -1,8 +1,8 @@
 //! Feeds in mutated scenarios. Each is either refused with the location of the error, or gives a world that
 //! runs.
 
-use raftarium::sim::World;
-use raftarium::sim::scenario::{Scenario, ScenarioError, shipped};
+use raftarium_sim::World;
+use raftarium_sim::scenario::{Scenario, ScenarioError, shipped};
 use serde_json::Value;
 
 use super::chance::Chance;

@@ -16,7 +16,7 @@ const TESTER: [(&str, &str); 5] = [
     ("labgob/labgob.go", "package labgob\nimport \"encoding/gob\"\nvar NewEncoder, NewDecoder = gob.NewEncoder, gob.NewDecoder\n"),
     ("labrpc/labrpc.go", include_str!("../recorded/labrpc.go")),
     ("raft/raft_test.go", include_str!("../recorded/raft_test.go")),
-    ("tester1/persister.go", include_str!("../../../../src/cli/judge/mit/go/tester1/persister.go")),
+    ("tester1/persister.go", include_str!("../../../../src/cli/programs/judge/mit/go/tester1/persister.go")),
 ];
 const ANY_LOG: (&str, &str) = ("&& isUpToDate", "&& (isUpToDate || true)");
 

@@ -1,10 +1,10 @@
 //! Plays a sequence of moves in a task. The pauses and the verdict come from the page's own look-ahead.
 
-use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
-use raftarium::lesson::{Lesson, Step, Task};
-use raftarium::sim::action::Action;
-use raftarium::sim::view::ReplicaView;
-use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};
+use raftarium_runs::lesson::foresight::{AttemptSoFar, LookAhead};
+use raftarium_runs::lesson::{Lesson, Step, Task};
+use raftarium_sim::action::Action;
+use raftarium_sim::view::ReplicaView;
+use raftarium_sim::{SeekRequest, SeekTo, Timeline, World};
 
 use super::moves::{Moves, Sequence, Wait};
 

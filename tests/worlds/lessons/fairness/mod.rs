@@ -15,8 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use raftarium::lesson::Lesson;
-use raftarium::raft::rng::Pcg32;
+use raftarium_raft::rng::Pcg32;
+use raftarium_runs::lesson::Lesson;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -88,7 +88,7 @@ fn each_lesson_with_moves_has_its_test() {
 fn check_lesson(name: &str) {
     let updates = is_update();
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let text = fs::read_to_string(root.join(format!("src/lesson/course/{name}.json")));
+    let text = fs::read_to_string(root.join(format!("src/runs/lesson/chapters/{name}.json")));
     let file = root.join(format!("tests/worlds/lessons/fairness/{name}.json"));
     let pins = fs::read_to_string(&file).unwrap_or_else(|_| "{}".to_owned());
     let mut pins: BTreeMap<String, Pin> =

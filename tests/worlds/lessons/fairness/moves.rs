@@ -12,9 +12,9 @@
 
 use std::fmt::Write as _;
 
-use raftarium::lesson::{Step, Task};
-use raftarium::sim::action::Action;
-use raftarium::sim::scenario::TimedAction;
+use raftarium_runs::lesson::{Step, Task};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::TimedAction;
 use serde_json::{Value, json};
 
 /// The actions in the menu of a replica that need nothing but its number.

@@ -1,8 +1,8 @@
 //! Claims about roles, timers and votes.
 
-use raftarium::raft::{Input, Position, Replica, ReplicaId};
-use raftarium::sim::view::{RoleKind, Status};
-use raftarium::sim::why::Question;
+use raftarium_raft::{Input, Position, Replica, ReplicaId};
+use raftarium_sim::view::{RoleKind, Status};
+use raftarium_sim::why::Question;
 
 use super::history::{Ballot, ballot_in};
 use super::{Claim, Facts};

@@ -1,9 +1,9 @@
 //! Claims about entries, and about the logs of followers.
 
-use raftarium::raft::kv::Logged;
-use raftarium::raft::{LogIndex, Payload, Position, ProgressState, ReplicaId};
-use raftarium::sim::view::{FollowerState, FollowerView, RoleKind};
-use raftarium::sim::why::Question;
+use raftarium_raft::kv::Logged;
+use raftarium_raft::{LogIndex, Payload, Position, ProgressState, ReplicaId};
+use raftarium_sim::view::{FollowerState, FollowerView, RoleKind};
+use raftarium_sim::why::Question;
 
 use super::{Claim, Facts};
 

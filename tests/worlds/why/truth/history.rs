@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium::raft::{Body, LogIndex, Position, Replica, ReplicaId, Term};
-use raftarium::sim::action::{Action, MessageId};
-use raftarium::sim::notice::{Notice, TraceEvent};
-use raftarium::sim::view::{BodyView, Endpoint};
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::{Body, LogIndex, Position, Replica, ReplicaId, Term};
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::notice::{Notice, TraceEvent};
+use raftarium_sim::view::{BodyView, Endpoint};
+use raftarium_sim::{Timeline, World};
 
 /// A request for a vote, and the state of the voter that it meets.
 #[derive(Clone)]

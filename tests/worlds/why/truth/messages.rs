@@ -1,12 +1,12 @@
 //! Claims about messages, clients and reads.
 
-use raftarium::raft::{
+use raftarium_raft::{
     Body, CommitDecision, Decision, Input, LogIndex, Membership, Message, Position, ReadDecision,
     Replica, ReplicaId, VoteDecision,
 };
-use raftarium::sim::causality::Trail;
-use raftarium::sim::view::{BodyView, Endpoint, MessageDetail, RequestView};
-use raftarium::sim::why::Question;
+use raftarium_sim::causality::Trail;
+use raftarium_sim::view::{BodyView, Endpoint, MessageDetail, RequestView};
+use raftarium_sim::why::Question;
 
 use super::{Claim, Facts};
 

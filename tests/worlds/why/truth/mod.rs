@@ -15,11 +15,11 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use raftarium::raft::{Log, LogIndex, Membership, Position, Replica, ReplicaId};
-use raftarium::sim::scenario::{Shipped, demonstrations, shipped};
-use raftarium::sim::view::{ReplicaView, View};
-use raftarium::sim::why::Question;
-use raftarium::sim::{Timeline, World};
+use raftarium_raft::{Log, LogIndex, Membership, Position, Replica, ReplicaId};
+use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
+use raftarium_sim::view::{ReplicaView, View};
+use raftarium_sim::why::Question;
+use raftarium_sim::{Timeline, World};
 
 use self::history::History;
 use self::text::{Text, Values};

@@ -1,8 +1,8 @@
 //! Claims about the last important event, checked against the notices of the run.
 
-use raftarium::sim::causality::Trail;
-use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::view::Endpoint;
+use raftarium_sim::causality::Trail;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::view::Endpoint;
 
 use super::text::Values;
 use super::{Claim, Facts};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use raftarium::raft::{LogIndex, Position, ReplicaId, Term};
+use raftarium_raft::{LogIndex, Position, ReplicaId, Term};
 
 /// A text in lower case, with `@` for each list of replicas, `#` for each number and `~` for each time.
 pub(super) struct Text {

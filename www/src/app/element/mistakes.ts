@@ -1,6 +1,6 @@
 /**
  * Tells an author of the mistakes in a tag. The messages stay in English, so that people can search for them.
- * `src/adapters/pages/cluster_attributes.rs` finds the same mistakes during a build.
+ * `src/extras/figures/adapters/pages/cluster_attributes.rs` finds the same mistakes during a build.
  */
 import { CODES } from "../../base/languages/language-files.js";
 import { givenTranslations, matching } from "../../base/languages/translations.js";

@@ -1,4 +1,4 @@
-/** Fetches the script that defines our tags, from a hidden link that `src/adapters` has put into the page. */
+/** Fetches the script that defines our tags, from a hidden link that `src/extras/figures/adapters` has put into the page. */
 
 /** The adapters supply this script, with a file for each translation beside it. Any other is the author's. */
 const SUPPLIED = "/raftarium_files/standalone.js";

@@ -1,6 +1,6 @@
 /**
  * The entry point of `raftarium/markdown-it`: checks and draws a page's stories and tables while it is built.
- * `src/adapters/markdown_it.rs` does that work, and this file connects it to the renderer.
+ * `src/extras/figures/adapters/markdown_it.rs` does that work, and this file connects it to the renderer.
  */
 import { ask } from "./node/adapters.js";
 import { assetsForVue, figureForVue, withAssets } from "./node/markup.js";

@@ -1,6 +1,6 @@
 /**
  * The entry point of the script that built pages carry inside them. It needs no wasm and has no words:
- * `src/notes` writes everything that a reader sees.
+ * `src/extras/figures/blocks` writes everything that a reader sees.
  */
 import { PageScheme } from "../../cluster/ui/page-scheme.js";
 import { whenHydrated } from "../embed/hydration.js";

@@ -1,4 +1,4 @@
-/** Steps through the frames of a built story, which `src/notes/story_html.rs` describes. */
+/** Steps through the frames of a built story, which `src/extras/figures/blocks/story_html.rs` describes. */
 import {
   buttonIn,
   pressButton,

@@ -1,5 +1,5 @@
 /** Steps through the laboratory and the lessons with Page Down and Page Up, which a clicker sends. */
-import { EXAM } from "../../features/guide/course/course.js";
+import { EXAM } from "../../features/guide/chapters/course.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 

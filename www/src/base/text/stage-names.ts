@@ -1,6 +1,6 @@
 /**
  * The names, titles and related lessons of the seven stages of the programming exercise.
- * `src/judge/stages` defines what each stage tests.
+ * `src/extras/judge/stages` defines what each stage tests.
  */
 import words from "../../../../src/text/en/stages.json" with { type: "json" };
 import { say } from "./say.js";

@@ -2,7 +2,7 @@
  * Finds the options in a block's first line, before wasm has loaded. Most generators drop the words after a fence's
  * language, so the options are a comment such as `# answers range=2-4`.
  *
- * The core's reading in `src/figure/first_line.rs` counts, and only the core reads the values. Both readers are tested
+ * The core's reading in `src/extras/figures/tables/first_line.rs` counts, and only the core reads the values. Both readers are tested
  * with `tests/commands_and_files/notes/first-lines.json`.
  */
 

@@ -28,7 +28,7 @@ import { TableRun, tableErrorText } from "./table-run.js";
 /** The minimum time between two announcements of progress to a screen reader. */
 const ANNOUNCE_MS = 5_000;
 const RUNS_MAX = 100;
-/** The replicas round their times down to ticks of this length: `TICK_MS` in `src/course/settings.rs`. */
+/** The replicas round their times down to ticks of this length: `TICK_MS` in `src/runs/test_file/settings.rs`. */
 const TICK_MS = 10;
 
 const REPLICATION = { quorum_first: words.quorum_first, eager: words.eager };

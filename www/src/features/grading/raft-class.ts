@@ -9,8 +9,8 @@ import { download } from "../../cluster/ui/files/download.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { picker } from "../../cluster/ui/files/pickers.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
-import { examThemes } from "../guide/course/chapters.js";
-import { themesAsked } from "../guide/course/outline.js";
+import { examThemes } from "../guide/chapters/chapters.js";
+import { themesAsked } from "../guide/chapters/outline.js";
 import { type Addition, additionList, withFiles } from "./additions.js";
 import {
   askedIn,

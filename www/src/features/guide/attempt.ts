@@ -19,7 +19,7 @@ import { enterCore } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Did } from "../../model/core/activity.js";
 import type { Controller } from "../../model/core/controller.js";
-import type { School } from "./course/school.js";
+import type { School } from "./chapters/school.js";
 import { actAgainst, firstTime } from "./decide/consequence.js";
 import type { Homework } from "./exercise/homework.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";

@@ -4,7 +4,7 @@ import type { Action, AttemptSoFar, Goal, GoalView } from "../../../pkg/raftariu
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
 import { joined } from "../../base/text/say.js";
 import { outcome } from "../../model/core/world/copies.js";
-import type { DeadEnd } from "./course/course.js";
+import type { DeadEnd } from "./chapters/course.js";
 import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
 import type { GuideState, Task } from "./guide-state.js";
 import { limitIn } from "./outcome.js";

@@ -9,7 +9,7 @@ import { styled } from "../../cluster/ui/styled.js";
 import type { Controller } from "../../model/core/controller.js";
 import { termColour } from "../../picture/canvas/palette.js";
 import { hasName, type Name } from "../../picture/scene/subject.js";
-import { EXAM } from "./course/course.js";
+import { EXAM } from "./chapters/course.js";
 import { anyOf, glossaryStyles, wordMarker } from "./glossary.js";
 
 /**

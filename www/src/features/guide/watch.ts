@@ -2,8 +2,8 @@
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
 import { joined, say, translated } from "../../base/text/say.js";
-import { stepName } from "./course/course.js";
-import type { School } from "./course/school.js";
+import { stepName } from "./chapters/course.js";
+import type { School } from "./chapters/school.js";
 import type { GuideState } from "./guide-state.js";
 
 /** Returns the lesson's own sentence. In a teacher's lesson, names the replicas that the step is `about`. */

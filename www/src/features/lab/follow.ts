@@ -1,6 +1,6 @@
 /**
  * Keeps an instrument supplied with reports (client answers, time series or property checks) about
- * the shown branch. A worker computes the reports by replaying that branch (`src/lab/follow.rs`),
+ * the shown branch. A worker computes the reports by replaying that branch (`src/extras/instruments/follow.rs`),
  * and runs only while the instrument is visible.
  */
 import type { ReactiveController } from "lit";

@@ -81,7 +81,7 @@ export class RaftReport extends LitElement {
       return;
     }
     try {
-      const viewer = await import("../../../../src/cli/judge/viewer.html?raw");
+      const viewer = await import("../../../../src/cli/programs/judge/viewer.html?raw");
       const suffix = run.test?.name ?? run.seed;
       const name = `raftarium-report${suffix === undefined ? "" : `-${suffix}`}.html`;
       this.status = download(name, "text/html", withRun(viewer.default, run));

@@ -1,5 +1,5 @@
 /**
- * A run of the user's replicas, as `src/judge/data/run.rs` writes it. That file explains each field. A
+ * A run of the user's replicas, as `src/extras/judge/data/run.rs` writes it. That file explains each field. A
  * lane is an index into `nodes` followed by `clients`.
  */
 import {

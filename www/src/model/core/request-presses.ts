@@ -1,6 +1,6 @@
 /**
  * The actions that get a request to a chosen replica. They work on any world, so “Make an exercise” can try a student's
- * presses in a copy. `src/lesson/presses.rs` lists them too, because the grader does not count them.
+ * presses in a copy. `src/runs/lesson/presses.rs` lists them too, because the grader does not count them.
  */
 import type { Action, Operation, Simulation, View } from "../../../pkg/raftarium.js";
 import { RESERVED } from "../../base/text/events/direct-puts.js";

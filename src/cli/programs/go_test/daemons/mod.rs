@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::cli::go::Code;
+use crate::programs::go::Code;
 
 /// The start of the names of the files that are added to the user's packages.
 const PREFIX: &str = "raftarium_";

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::cli::go_test::races::{Race, Reader};
-use crate::cli::virtual_time::{Distortion, Event, Report};
+use crate::programs::go_test::races::{Race, Reader};
+use crate::programs::virtual_time::{Distortion, Event, Report};
 
 /// Completes a run's shared variables, and returns the races that separate processes would have too. The `random`
 /// variables begin with another value in each process.
-pub(in crate::cli::go_test) fn settle(
+pub(in crate::programs::go_test) fn settle(
     report: &mut Report,
     random: &BTreeSet<String>,
     reader: Reader,
@@ -28,7 +28,7 @@ pub(in crate::cli::go_test) fn settle(
 }
 
 /// Returns the sentence that explains a run which a shared variable may have failed.
-pub(in crate::cli::go_test) fn excuse(variables: &BTreeSet<String>) -> String {
+pub(in crate::programs::go_test) fn excuse(variables: &BTreeSet<String>) -> String {
     format!(
         "Sharing {} between the servers may have caused this.",
         listed(variables)
@@ -36,14 +36,14 @@ pub(in crate::cli::go_test) fn excuse(variables: &BTreeSet<String>) -> String {
 }
 
 /// Returns the sentences for a run that has failed only because a server ended the shared process.
-pub(in crate::cli::go_test) fn exit(report: &Report) -> Option<String> {
+pub(in crate::programs::go_test) fn exit(report: &Report) -> Option<String> {
     (report.has(Event::GroupExited) && !report.has(Event::Failed)).then(|| {
         "A server exited or panicked, which ends the test here. With `go test`, only that server ends, so the test may still pass.".into()
     })
 }
 
 /// Returns the sentences that qualify all results.
-pub(in crate::cli::go_test) fn remark(variables: &BTreeSet<String>) -> String {
+pub(in crate::programs::go_test) fn remark(variables: &BTreeSet<String>) -> String {
     format!(
         "These results are not certain, because the servers share package variables that are written, random or too large to watch: {}.\n\
          With `go test`, each server runs `init` on its own copy, and loses that copy in a crash. Make each variable a field of a struct.",

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::{Lab, UnknownTesterError};
-use crate::cli::go::Code;
+use crate::programs::go::Code;
 
 /// The files that take the place of the package `sockrpc`.
 const REPLACEMENTS: [(&str, &str); 3] = [

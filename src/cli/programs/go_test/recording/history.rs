@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::history::{Answer, Completion, History, Operation, Value, Verdict};
+use raftarium_history::{Answer, Completion, History, Operation, Value, Verdict};
 use serde::Deserialize;
 
 /// The most operations that are shown. A value rests on all appends or versions before it, and the last ones matter.
@@ -97,9 +97,7 @@ fn failing_part(all: &[Logged]) -> Option<Vec<&Logged>> {
         }
     }
     let Verdict::NotLinearizable(mut part) = history
-        .explain(History::STEPS_MAX, || {
-            !crate::cli::signals::was_interrupted()
-        })
+        .explain(History::STEPS_MAX, || !crate::signals::was_interrupted())
         .verdict
     else {
         return None;

@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use raftarium::judge::mit::Lab;
+use raftarium_judge::mit::Lab;
 
 use super::RecordingError;
-use crate::cli::go::Code;
+use crate::programs::go::Code;
 
 type Files = BTreeMap<PathBuf, Option<String>>;
 

@@ -11,18 +11,18 @@ pub(super) mod text;
 use std::path::Path;
 use std::sync::atomic::Ordering;
 
-use raftarium::judge::Run;
-use raftarium::judge::mit::Lab;
-use raftarium::judge::mit::recorded::{Ending, Recording};
+use raftarium_judge::Run;
+use raftarium_judge::mit::Lab;
+use raftarium_judge::mit::recorded::{Ending, Recording};
 
 use super::package::Builder;
 use super::runner::Runner;
 use super::selection::Selected;
 use super::summary::{Diagnosis, EXAMPLES_MAX, Example, Row, Summary, Written};
-use crate::cli::judge::report;
-use crate::cli::output::Force;
-use crate::cli::virtual_time::{Event, Report, Stop};
-use crate::cli::{signals, work};
+use crate::output::Force;
+use crate::programs::judge::report;
+use crate::programs::virtual_time::{Event, Report, Stop};
+use crate::{signals, work};
 
 /// The start of the recorder's lines among the test's output.
 const MARKER: &[u8] = b"\x1frecord ";

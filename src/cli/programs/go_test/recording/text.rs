@@ -2,19 +2,19 @@
 
 use std::io::{self, Write};
 
-use raftarium::judge::failure::{Clue, Failure, LabWarning};
-use raftarium::judge::seconds;
-use raftarium::judge::wording::possibilities;
+use raftarium_judge::failure::{Clue, Failure, LabWarning};
+use raftarium_judge::seconds;
+use raftarium_judge::wording::possibilities;
 
 use super::Diagnosis;
-use crate::cli::terminal::{LABEL, Text};
-use crate::cli::virtual_time::Stop;
+use crate::programs::virtual_time::Stop;
+use crate::terminal::{LABEL, Text};
 
 /// This clue says how to read the indices. It is no finding, and holds for every test.
 const NUMBERING: Clue = Clue::Warning(LabWarning::CountsFromZero);
 
 /// Prints a diagnosis. It refers to the test in `earlier` that has the same advice, if there is one.
-pub(in crate::cli::go_test) fn print(
+pub(in crate::programs::go_test) fn print(
     diagnosis: &Diagnosis,
     earlier: &[(&str, &Diagnosis)],
     out: &mut impl Write,
@@ -52,7 +52,7 @@ pub(in crate::cli::go_test) fn print(
 }
 
 /// Names the judge's `command` after a failure that has got no advice, and says so if nothing at all was found.
-pub(in crate::cli::go_test) fn print_next(
+pub(in crate::programs::go_test) fn print_next(
     diagnosis: &Diagnosis,
     stop: Option<Stop>,
     command: &str,
@@ -148,7 +148,7 @@ fn labelled(text: &mut Text, label: &str, words: &str) {
 
 #[cfg(test)]
 mod tests {
-    use raftarium::judge::failure::{Cause, Seconds};
+    use raftarium_judge::failure::{Cause, Seconds};
 
     use super::*;
 

@@ -4,10 +4,10 @@
 //!
 //! A file is run once for each seed. A `Failing` describes one run that failed, or that passed with a warning.
 
-use raftarium::judge::failure::Cause;
+use raftarium_judge::failure::Cause;
 
 use super::results::FileResults;
-use crate::cli::judge::failing::Failing;
+use crate::programs::judge::failing::Failing;
 
 /// The runs that seem to have the same bug.
 pub(super) struct Bug<'a> {

@@ -7,13 +7,13 @@
 //! crash-1, 2 of 5 runs: seed 3 fails: Nothing was stored (also in crash-2; a warning in crash-3)
 //! ```
 
-use raftarium::judge::failure::{Clue, Failure};
-use raftarium::judge::short;
+use raftarium_judge::failure::{Clue, Failure};
+use raftarium_judge::short;
 
 use super::bugs::Bug;
 use super::table::{HANGING_INDENT, name_files};
-use crate::cli::judge::failing::Failing;
-use crate::cli::terminal::{BAD, Text, UNSURE};
+use crate::programs::judge::failing::Failing;
+use crate::terminal::{BAD, Text, UNSURE};
 
 /// Adds the bug with its evidence, its advice and the command that repeats its run, in about this many lines.
 pub(super) fn explain(bug: &Bug, lines: usize, text: &mut Text) {
@@ -85,18 +85,19 @@ fn position_of_best(clues: &[Clue]) -> usize {
 mod tests {
     use std::path::{Path, PathBuf};
 
-    use raftarium::course::{Choice, Table};
-    use raftarium::judge::Run;
+    use raftarium_course::Table;
+    use raftarium_judge::Run;
+    use raftarium_runs::test_file::Choice;
 
     use super::super::bugs::distinct;
     use super::super::results::FileResults;
     use super::*;
-    use crate::cli::course::add;
+    use crate::course::add;
 
     /// Returns a file whose runs fail or warn this often, all for the same cause.
     fn file(name: &str, failures: usize, warnings: usize) -> FileResults {
         let mut table = Table::new(&[Choice::default()], None).unwrap();
-        let path = Path::new("src/course/shipped/010-simple-reads.json");
+        let path = Path::new("src/runs/test_file/shipped/010-simple-reads.json");
         assert!(add(&mut table, path, name).is_ok());
         let graded = table.lines()[0].clone();
         let mut file = FileResults::new(graded, PathBuf::new(), PathBuf::new());

@@ -5,8 +5,8 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use crate::cli::judge::options::Options;
-use crate::cli::judge::program::{quoted, script_beginning};
+use crate::programs::judge::options::Options;
+use crate::programs::judge::program::{quoted, script_beginning};
 
 /// Returns the command that starts the replica `id`: the program, the judge's port, its own ID, and the other IDs.
 ///

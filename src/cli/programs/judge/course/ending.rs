@@ -9,12 +9,12 @@
 use std::ffi::OsString;
 use std::io;
 
-use raftarium::judge::course::{Escape, Verdict};
-use raftarium::judge::failure::Doubt;
+use raftarium_course::processes::{Escape, Verdict};
+use raftarium_judge::failure::Doubt;
 
-use crate::cli::CliError;
-use crate::cli::judge::options::Options;
-use crate::cli::judge::program::{quoted, unstartable};
+use crate::CliError;
+use crate::programs::judge::options::Options;
+use crate::programs::judge::program::{quoted, unstartable};
 
 pub(super) type RunResult = Result<Option<Finished>, RunError>;
 

@@ -9,11 +9,11 @@
 
 use std::sync::Arc;
 
-use raftarium::course::TestFile;
+use raftarium_runs::test_file::TestFile;
 
 use super::results::FileResults;
-use crate::cli::judge::options::Options;
-use crate::cli::work::fit_open_files;
+use crate::programs::judge::options::Options;
+use crate::work::fit_open_files;
 
 /// The seed of a test file that names none.
 const DEFAULT_SEED: u64 = 1;

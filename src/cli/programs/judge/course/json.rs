@@ -1,17 +1,17 @@
 //! Prints the results for `--json`: one line for each test file.
 //!
 //! The values are documented where they are defined: in `FileResults`, and in `FileRuns` and `Row` of
-//! `raftarium::course`.
+//! `raftarium_course`.
 
 use std::io::Write;
 
-use raftarium::judge::failure::{Cause, Criterion, Failure, Mismatch, Symptom};
+use raftarium_judge::failure::{Cause, Criterion, Failure, Mismatch, Symptom};
 use serde_json::{Value, json};
 
 use super::results::FileResults;
-use crate::cli::judge::failing::Failing;
-use crate::cli::judge::options::Options;
-use crate::cli::{CliError, write_json};
+use crate::programs::judge::failing::Failing;
+use crate::programs::judge::options::Options;
+use crate::{CliError, write_json};
 
 pub(super) fn print(
     files: &[FileResults],

@@ -2,7 +2,7 @@
 //! prints the table of grades.
 //!
 //! A test file describes the clients' requests, the faults, and the bounds for each grade. A *run* plays one file with one
-//! seed. The library's `raftarium::course::processes` judges each run by the course's own criteria.
+//! seed. The library's `raftarium_course::processes` judges each run by the course's own criteria.
 //!
 //! 1. `paths` finds the test files.
 //! 2. `jobs` lists their runs, and `runs` performs them, in `real_time` or in `virtual_time`.
@@ -31,12 +31,13 @@ use std::io::{self, ErrorKind, Write};
 use std::path::PathBuf;
 use std::sync::atomic::AtomicBool;
 
-use raftarium::course::{Choice, SEEDS_MAX, Table};
+use raftarium_course::{SEEDS_MAX, Table};
+use raftarium_runs::test_file::Choice;
+use results::FileResults;
 
 use super::options::Options;
 use super::program::check_line_endings;
-use crate::cli::{CliError, Exit, course};
-use results::FileResults;
+use crate::{CliError, Exit, course};
 
 const LOCK_STEP_HINT: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
 
@@ -140,15 +141,15 @@ fn exit_status(files: &[FileResults]) -> Result<Exit, CliError> {
 #[cfg(test)]
 mod tests {
     use clap::{Args, Command, FromArgMatches};
-    use raftarium::judge::course::{Input, Simulator};
-    use raftarium::judge::failure::{Doubt, Load};
+    use raftarium_course::processes::{Input, Simulator};
+    use raftarium_judge::failure::{Doubt, Load};
 
     use super::ending::Finished;
     use super::*;
 
     #[test]
     fn an_undecided_run_keeps_its_diagnosis_and_its_report() {
-        let path = "src/course/shipped/010-simple-reads.json";
+        let path = "src/runs/test_file/shipped/010-simple-reads.json";
         let matches = Options::augment_args(Command::new("judge"))
             .get_matches_from(["judge", path, "--", "mute"]);
         let options = Options::from_arg_matches(&matches).unwrap();

@@ -7,15 +7,15 @@
 //! *undecided* if it has no verdict, for example because a busy machine may have caused its failure. Such runs belong
 //! to no bug, and are printed first.
 
-use raftarium::judge::short;
+use raftarium_judge::short;
 
 use super::bugs::{self, Bug};
 use super::causes;
 use super::results::FileResults;
 use super::table::{self, HANGING_INDENT};
-use crate::cli::judge::options::Options;
-use crate::cli::judge::summary::SCREEN_LINES;
-use crate::cli::terminal::{BAD, GOOD, Text};
+use crate::programs::judge::options::Options;
+use crate::programs::judge::summary::SCREEN_LINES;
+use crate::terminal::{BAD, GOOD, Text};
 
 /// The lines that the table of one file and the conclusion need.
 const RESERVED_LINES: usize = 6;

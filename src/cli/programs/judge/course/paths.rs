@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::cli::judge::report::USUAL_NAME;
-use crate::cli::{CliError, files};
+use crate::programs::judge::report::USUAL_NAME;
+use crate::{CliError, files};
 
 /// The folder that `all` stands for, as in the course's simulator.
 const USUAL_FOLDER: &str = "configs";

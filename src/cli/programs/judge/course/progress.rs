@@ -5,11 +5,11 @@
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use raftarium::judge::course::lock_step::Pace;
-use raftarium::judge::short;
+use raftarium_course::processes::lock_step::Pace;
+use raftarium_judge::short;
 
-use crate::cli::judge::options::Options;
-use crate::cli::judge::progress::Progress;
+use crate::programs::judge::options::Options;
+use crate::programs::judge::progress::Progress;
 
 /// The line of progress. Any thread may update it.
 pub(super) struct ProgressLine {

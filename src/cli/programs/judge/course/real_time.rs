@@ -15,13 +15,13 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 use std::{io, thread};
 
-use raftarium::judge::course::{Input, Simulator};
+use raftarium_course::processes::{Input, Simulator};
 
 use super::commands;
 use super::ending::{Finished, RunResult};
 use super::switch::{Switch, microseconds, open_socket};
-use crate::cli::judge::processes::cluster::{Cluster, Output};
-use crate::cli::judge::processes::load::Meter;
+use crate::programs::judge::processes::cluster::{Cluster, Output};
+use crate::programs::judge::processes::load::Meter;
 
 /// The longest time that a thread blocks before it checks whether the run is over.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);

@@ -7,8 +7,8 @@
 use std::env;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raftarium::course::TestFile;
-use raftarium::judge::course::Simulator;
+use raftarium_course::processes::Simulator;
+use raftarium_runs::test_file::TestFile;
 
 use super::ending::{Finished, RunResult};
 use super::jobs::{Attempt, Job};
@@ -16,8 +16,8 @@ use super::progress::ProgressLine;
 use super::results::FileResults;
 use super::shim::Shim;
 use super::{jobs, real_time, virtual_time, workers};
-use crate::cli::CliError;
-use crate::cli::judge::options::Options;
+use crate::CliError;
+use crate::programs::judge::options::Options;
 
 /// The factor for the judge's time limits, unless the user gives `--stretch`.
 const DEFAULT_STRETCH: u64 = 1;

@@ -11,10 +11,10 @@
 use std::ffi::OsString;
 use std::{env, fs, io};
 
-use raftarium::judge::course::Simulator;
+use raftarium_course::processes::Simulator;
 use tempfile::TempDir;
 
-use crate::cli::judge::processes::cluster::Cluster;
+use crate::programs::judge::processes::cluster::Cluster;
 
 /// Expands to the path and the text of each of these files in the folder `python`.
 macro_rules! python_files {

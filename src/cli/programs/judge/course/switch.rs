@@ -13,7 +13,7 @@ use std::io;
 use std::net::{Ipv4Addr, UdpSocket};
 use std::time::{Duration, Instant};
 
-use raftarium::judge::course::{Command, Input, Simulator};
+use raftarium_course::processes::{Command, Input, Simulator};
 use socket2::SockRef;
 
 /// The least size of a socket's buffers, which is a little less than Linux's default.

@@ -9,11 +9,11 @@
 //! A *figure* is one of the four measured numbers, and has a `Cell`. Its grade is a `Tier`, whose bounds the test file
 //! sets.
 
-use raftarium::course::{Cell, Row, Standing, Tier, formats};
-use raftarium::judge::short;
+use raftarium_course::{Cell, Row, Standing, Tier, formats};
+use raftarium_judge::short;
 
 use super::results::FileResults;
-use crate::cli::terminal::Text;
+use crate::terminal::Text;
 
 /// At most this many files are named together. More are only counted.
 const NAMES_MAX: usize = 3;
@@ -135,15 +135,16 @@ fn printable(remark: &str) -> String {
 mod tests {
     use std::path::Path;
 
-    use raftarium::course::{Choice, Table, Tally};
+    use raftarium_course::{Table, Tally};
+    use raftarium_runs::test_file::Choice;
 
     use super::*;
-    use crate::cli::course::add;
+    use crate::course::add;
 
     #[test]
     fn the_table_is_narrow_and_has_each_remark_once() {
         let mut files = Table::new(&[Choice::default()], None).unwrap();
-        let path = Path::new("src/course/shipped/010-simple-reads.json");
+        let path = Path::new("src/runs/test_file/shipped/010-simple-reads.json");
         assert!(add(&mut files, path, "reads").is_ok());
         while files.advance(u32::MAX).unwrap() {}
         let mut line = files.lines()[0].clone();

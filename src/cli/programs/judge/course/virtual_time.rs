@@ -16,16 +16,16 @@ use std::io;
 use std::net::{Ipv4Addr, UdpSocket};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raftarium::judge::course::{Escape, Simulator, lock_step};
-use raftarium::judge::failure::Doubt;
+use raftarium_course::processes::{Escape, Simulator, lock_step};
+use raftarium_judge::failure::Doubt;
 
 use super::commands;
 use super::ending::{Finished, RunError, RunResult};
 use super::progress::ProgressLine;
 use super::shim::Shim;
-use crate::cli::judge::processes::cluster::Cluster;
-use crate::cli::judge::processes::deadline::Expiry;
-use crate::cli::judge::processes::nodes::Processes;
+use crate::programs::judge::processes::cluster::Cluster;
+use crate::programs::judge::processes::deadline::Expiry;
+use crate::programs::judge::processes::nodes::Processes;
 
 /// Runs the program against the simulator. Returns `None` if the run was interrupted.
 ///

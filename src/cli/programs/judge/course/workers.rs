@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::ending::RunResult;
 use super::jobs::Job;
-use crate::cli::work::side_by_side;
+use crate::work::side_by_side;
 
 /// Calls `perform` for each job on a worker thread, and then `record` with its result on the calling thread.
 ///

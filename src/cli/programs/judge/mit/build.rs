@@ -7,15 +7,15 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::Duration;
 
-use raftarium::judge::mit::STAND_INS;
+use raftarium_judge::mit::STAND_INS;
 use serde_json::json;
 use tempfile::TempDir;
 
 use super::layout::{Layout, Version};
 use super::overlay::Overlay;
 use super::peers;
-use crate::cli::judge::processes::system;
-use crate::cli::virtual_time::{
+use crate::programs::judge::processes::system;
+use crate::programs::virtual_time::{
     self, Copies, Program, Toolchain, Unavailable, go, output_of, temporary_folder,
 };
 

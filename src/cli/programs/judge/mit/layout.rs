@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::{fmt, fs};
 
 use super::source::{Source, cleaned};
-use crate::cli::files;
-use crate::cli::go::packages::{self, SearchError};
+use crate::files;
+use crate::programs::go::packages::{self, SearchError};
 
 const EXPECTED: &str = "expected a folder such as src/raft or src/raft1, here or below, whose Go files import labrpc and declare `func Make(`";
 

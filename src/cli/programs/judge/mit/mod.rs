@@ -17,21 +17,21 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 
-use raftarium::judge::evidence::Finding;
-use raftarium::judge::mit::{Lab, Tally, Watch, lock_step};
-use raftarium::judge::stages::Stage;
-use raftarium::judge::{Run, Settings};
+use build::{Binary, Build};
+use layout::Layout;
+use peers::Peers;
+use raftarium_judge::evidence::Finding;
+use raftarium_judge::mit::{Lab, Tally, Watch, lock_step};
+use raftarium_judge::stages::Stage;
+use raftarium_judge::{Run, Settings};
 
 use super::adapter::{Adapter, Timing};
 use super::options::{Choice, Options};
 use super::processes::system;
 use super::program::quoted;
-
 use super::stages;
-use crate::cli::{CliError, Exit, virtual_time};
-use build::{Binary, Build};
-use layout::Layout;
-use peers::Peers;
+use crate::programs::virtual_time;
+use crate::{CliError, Exit};
 
 /// The parts A to D of the lab.
 const PARTS: [Stage; 4] = [
@@ -181,7 +181,7 @@ impl Adapter for Solution {
     }
 
     fn adjust(&self, settings: &mut Settings) {
-        raftarium::judge::mit::adjust(settings);
+        raftarium_judge::mit::adjust(settings);
     }
 
     fn watch(&self, settings: &Settings) -> Watch {

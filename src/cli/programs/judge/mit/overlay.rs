@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use raftarium::judge::mit::STAND_INS;
+use raftarium_judge::mit::STAND_INS;
 
 use super::layout::{Layout, Part};
 use super::source::{Source, cleaned, with_slashes};
-use crate::cli::files;
+use crate::files;
 
 macro_rules! go_files {
     ($($name:literal),*) => { [$(($name, include_str!(concat!("go/", $name)))),*] };

@@ -1,7 +1,7 @@
 //! Runs the peers of a solution as processes in virtual time.
 //!
 //! A run has thousands of exchanges, and our own Go code is at the other end. So unlike a
-//! [`Cluster`](crate::cli::judge::processes::cluster::Cluster), this needs no threads: it writes an input, and reads
+//! [`Cluster`](crate::programs::judge::processes::cluster::Cluster), this needs no threads: it writes an input, and reads
 //! one pipe until the peer is idle.
 
 use std::collections::VecDeque;
@@ -10,16 +10,16 @@ use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 use std::{fs, mem};
 
-use raftarium::judge::failure::{Doubt, Kind, Limit};
-use raftarium::judge::lock_step::Nodes;
-use raftarium::judge::mit::lock_step::DONE;
-use raftarium::judge::{LINE_BYTES_MAX, Run, Said, Settings};
+use raftarium_judge::failure::{Doubt, Kind, Limit};
+use raftarium_judge::lock_step::Nodes;
+use raftarium_judge::mit::lock_step::DONE;
+use raftarium_judge::{LINE_BYTES_MAX, Run, Said, Settings};
 use tempfile::TempDir;
 
-use crate::cli::judge::processes::cluster::FOLDER;
-use crate::cli::judge::processes::deadline::{Deadline, Expiry};
-use crate::cli::judge::processes::system;
-use crate::cli::virtual_time::{Program, Report, Stop, Unavailable, temporary_folder};
+use crate::programs::judge::processes::cluster::FOLDER;
+use crate::programs::judge::processes::deadline::{Deadline, Expiry};
+use crate::programs::judge::processes::system;
+use crate::programs::virtual_time::{Program, Report, Stop, Unavailable, temporary_folder};
 
 /// The start of a line from `wire.go`. Any other text is the solution's, or Go's.
 const MARKER: &str = "\x1fraftarium\t";
@@ -51,9 +51,7 @@ struct Process {
 /// Checks that a program starts in virtual time, and that `Make` needs nothing from outside.
 pub(super) fn try_out(program: &Program) -> Result<(), Unavailable> {
     let settings = Settings::new(1);
-    let mut peers = Peers::new(program, &settings, &|| {
-        !crate::cli::signals::was_interrupted()
-    })?;
+    let mut peers = Peers::new(program, &settings, &|| !crate::signals::was_interrupted())?;
     peers.start(0);
     let mut handles = |line: &str| {
         peers.send(0, line);
@@ -136,7 +134,7 @@ impl<'a> Peers<'a> {
         self.starts += 1;
         let folder = self.folder.path().join(node.to_string());
         fs::create_dir_all(&folder)?;
-        let _starting = crate::cli::work::lock_starts();
+        let _starting = crate::work::lock_starts();
         let (reader, writer) = io::pipe()?;
         let mut command = self
             .program

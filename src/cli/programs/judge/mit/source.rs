@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::path::{Component, Path, PathBuf};
 use std::{fs, io};
 
-use crate::cli::go::tokens;
+use crate::programs::go::tokens;
 
 /// A Go file.
 pub(super) struct Source {

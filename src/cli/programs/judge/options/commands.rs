@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use raftarium::judge::Settings;
-use raftarium::judge::stages::Stage;
+use raftarium_judge::Settings;
+use raftarium_judge::stages::Stage;
 
 use super::{Options, SECOND_US};
-use crate::cli::judge::program::quoted;
+use crate::programs::judge::program::quoted;
 
 impl Options {
     /// Returns the command that repeats a run with these settings. It lists the kinds of fault, unless they are
     /// those of a stage.
-    pub(in crate::cli::judge) fn again(&self, settings: &Settings) -> String {
+    pub(in crate::programs::judge) fn again(&self, settings: &Settings) -> String {
         if let Some(test) = settings.test {
             let given = [
                 ("--stretch", self.stretch),
@@ -55,7 +55,7 @@ impl Options {
     }
 
     /// Returns the end of a command that judges the same code: `--` and the program, or the adapter's arguments.
-    pub(in crate::cli::judge) fn subject(&self) -> String {
+    pub(in crate::programs::judge) fn subject(&self) -> String {
         match &self.adapter {
             Some(adapter) => adapter.arguments(),
             None => format!("-- {}", quoted(&self.program)),
@@ -63,7 +63,7 @@ impl Options {
     }
 
     /// Returns the name of a stage, or that of its part in MIT's lab.
-    pub(in crate::cli::judge) fn name_of(&self, stage: Stage) -> String {
+    pub(in crate::programs::judge) fn name_of(&self, stage: Stage) -> String {
         self.adapter
             .as_ref()
             .and_then(|adapter| adapter.part(stage))
@@ -71,7 +71,7 @@ impl Options {
     }
 
     /// True if a command for the same clock needs `--lock-step`.
-    pub(in crate::cli::judge) fn names_lock_step(&self) -> bool {
+    pub(in crate::programs::judge) fn names_lock_step(&self) -> bool {
         self.lock_step && self.adapter.is_none()
     }
 }

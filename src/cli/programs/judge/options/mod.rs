@@ -15,23 +15,23 @@ use std::thread;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use raftarium::judge::stages::Stage;
-use raftarium::judge::stages::named::{Test, lab};
-use raftarium::judge::{Allowed, Required, Settings};
+pub(super) use protocol::Protocol;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::{Test, lab};
+use raftarium_judge::{Allowed, Required, Settings};
+pub(super) use stage::Choice;
 
 use super::adapter::Adapter;
 use super::program::setup;
-use crate::cli::output::Force;
-use crate::cli::{CliError, SEED_MAX, number_in, seeds, work};
-pub(super) use protocol::Protocol;
-pub(super) use stage::Choice;
+use crate::output::Force;
+use crate::{CliError, SEED_MAX, number_in, seeds, work};
 
 const SECOND_US: u64 = 1_000_000;
 const WORLD: &str = "The runs";
 
 #[derive(Args, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are switches")]
-pub(in crate::cli) struct Options {
+pub(crate) struct Options {
     /// Judge one stage of building a Raft, or several in turn until one fails.
     #[arg(
         long = "stage",
@@ -310,7 +310,7 @@ impl Options {
     }
 
     /// True if the protocol needs a program, and none is given.
-    pub(in crate::cli) fn lacks_program(&self) -> bool {
+    pub(crate) fn lacks_program(&self) -> bool {
         self.course.protocol != Protocol::Mit && self.program.is_empty()
     }
 
@@ -469,7 +469,7 @@ fn first_given(options: &[Flag]) -> Option<&'static str> {
 }
 
 /// Reads the length of an interval between faults.
-pub(in crate::cli) fn interval_seconds(text: &str) -> Result<f64, &'static str> {
+pub(crate) fn interval_seconds(text: &str) -> Result<f64, &'static str> {
     let seconds = text
         .parse()
         .ok()

@@ -6,18 +6,18 @@ use clap::{Args, ValueEnum};
 
 #[derive(Args, Clone)]
 #[group(id = "course")]
-pub(in crate::cli::judge) struct TestFiles {
+pub(in crate::programs::judge) struct TestFiles {
     /// The protocol that the program speaks.
     #[arg(long, default_value = "maelstrom")]
-    pub(in crate::cli::judge) protocol: Protocol,
+    pub(in crate::programs::judge) protocol: Protocol,
     /// The test files, for --protocol course: files, folders, or `all` for the folder `configs`. Each file is
     /// run once, with its own seed or 1, unless seeds are given. For --protocol mit: the folder of the lab.
     #[arg(required_if_eq_any([("protocol", "course"), ("protocol", "mit")]))]
-    pub(in crate::cli::judge) files: Vec<PathBuf>,
+    pub(in crate::programs::judge) files: Vec<PathBuf>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli::judge) enum Protocol {
+pub(in crate::programs::judge) enum Protocol {
     /// Lines of JSON on the standard input and output, with the workload lin-kv.
     Maelstrom,
     /// JSON over UDP, as in the networks course (CS3700 and CS4730). The program is started as

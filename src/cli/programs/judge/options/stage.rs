@@ -1,21 +1,21 @@
 //! The value of `--stage`, and the options that contradict a stage.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use raftarium::judge::Settings;
-use raftarium::judge::stages::Stage;
-use raftarium::judge::stages::named::{Test, lab};
+use raftarium_judge::Settings;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::{Test, lab};
 
-use crate::cli::CliError;
+use crate::CliError;
 
 /// One name in the value of `--stage`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::cli::judge) enum Choice {
+pub(in crate::programs::judge) enum Choice {
     All,
     One(Stage),
 }
 
 /// Returns the parser for a name in `--stage`. The option must ignore case.
-pub(in crate::cli::judge) fn parser() -> impl TypedValueParser<Value = Choice> {
+pub(in crate::programs::judge) fn parser() -> impl TypedValueParser<Value = Choice> {
     let all = PossibleValue::new("all").help("Every stage in turn");
     let values = Stage::ALL.map(possible_value).into_iter().chain([all]);
     PossibleValuesParser::new(values).map(|name| {
@@ -52,7 +52,7 @@ fn possible_value(stage: Stage) -> PossibleValue {
 }
 
 /// Refuses settings under which a correct solution of the stage could fail. `usual` are the stage's own settings.
-pub(in crate::cli::judge) fn check(
+pub(in crate::programs::judge) fn check(
     stage: Stage,
     settings: &Settings,
     usual: &Settings,

@@ -10,15 +10,14 @@ use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::{Duration, Instant};
 use std::{env, fs, io, mem};
 
-use raftarium::judge::{Run, Said, short};
+use raftarium_judge::{Run, Said, short};
 
-use super::mirror;
 use super::pipes::{self, Heard, Input};
-use super::system;
-use crate::cli::work;
+use super::{mirror, system};
+use crate::work;
 
 /// The environment variable with the path of the replica's folder, which survives a kill.
-pub(in crate::cli::judge) const FOLDER: &str = "RAFTARIUM_FOLDER";
+pub(in crate::programs::judge) const FOLDER: &str = "RAFTARIUM_FOLDER";
 /// The time to wait for the remaining output of a process that has ended.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum amount of output that is buffered until the caller listens, in bytes. Further lines are
@@ -51,20 +50,20 @@ struct PipeEvent {
 }
 
 /// A line that a node wrote, or the news that the node has ended.
-pub(in crate::cli::judge) struct Output {
-    pub(in crate::cli::judge) node: usize,
-    pub(in crate::cli::judge) said: Said,
+pub(in crate::programs::judge) struct Output {
+    pub(in crate::programs::judge) node: usize,
+    pub(in crate::programs::judge) said: Said,
 }
 
-pub(in crate::cli::judge) struct Cluster {
+pub(in crate::programs::judge) struct Cluster {
     /// True if a process that closes its standard output counts as ended.
-    pub(in crate::cli::judge) needs_output: bool,
+    pub(in crate::programs::judge) needs_output: bool,
     /// True if standard error is read as a part of standard output, which is faster.
-    pub(in crate::cli::judge) merges_output: bool,
+    pub(in crate::programs::judge) merges_output: bool,
     /// Further environment variables of the processes.
-    pub(in crate::cli::judge) variables: BTreeMap<&'static str, OsString>,
+    pub(in crate::programs::judge) variables: BTreeMap<&'static str, OsString>,
     /// The environment variables that only one node gets, for each node.
-    pub(in crate::cli::judge) own_variables: Vec<BTreeMap<&'static str, OsString>>,
+    pub(in crate::programs::judge) own_variables: Vec<BTreeMap<&'static str, OsString>>,
     names: Vec<String>,
     folder: PathBuf,
     /// The working directory of the processes, unless it is the judge's.
@@ -86,7 +85,7 @@ pub(in crate::cli::judge) struct Cluster {
 }
 
 impl Cluster {
-    pub(in crate::cli::judge) fn new(names: &[String]) -> io::Result<Self> {
+    pub(in crate::programs::judge) fn new(names: &[String]) -> io::Result<Self> {
         let (sender, heard) = mpsc::sync_channel(16);
         let cluster = Self {
             needs_output: true,
@@ -119,7 +118,10 @@ impl Cluster {
 
     /// Gives the processes their own working directory, which mirrors the judge's without the files in
     /// `left_out`.
-    pub(in crate::cli::judge) fn separate(&mut self, left_out: &mirror::Files) -> io::Result<()> {
+    pub(in crate::programs::judge) fn separate(
+        &mut self,
+        left_out: &mirror::Files,
+    ) -> io::Result<()> {
         let mirrored = mirror::mirror(&self.folder.join("directory"), left_out);
         let explain =
             |error| io::Error::other(format!("its working directory cannot be created: {error}"));
@@ -129,12 +131,15 @@ impl Cluster {
 
     /// Returns the time that each thread of the cluster's processes has spent running, and waiting for a
     /// processor.
-    pub(in crate::cli::judge) fn thread_times(&self) -> Vec<system::ThreadTimes> {
+    pub(in crate::programs::judge) fn thread_times(&self) -> Vec<system::ThreadTimes> {
         system::thread_times(&self.started)
     }
 
     /// Returns the same for the process of one node.
-    pub(in crate::cli::judge) fn thread_times_of(&self, node: usize) -> Vec<system::ThreadTimes> {
+    pub(in crate::programs::judge) fn thread_times_of(
+        &self,
+        node: usize,
+    ) -> Vec<system::ThreadTimes> {
         system::thread_times(
             self.nodes[node]
                 .as_ref()
@@ -144,11 +149,11 @@ impl Cluster {
     }
 
     /// True if the node has written anything into its folder.
-    pub(in crate::cli::judge) fn keeps(&self, node: usize) -> bool {
+    pub(in crate::programs::judge) fn keeps(&self, node: usize) -> bool {
         fs::read_dir(self.folder_of(node)).is_ok_and(|mut files| files.next().is_some())
     }
 
-    pub(in crate::cli::judge) fn start(
+    pub(in crate::programs::judge) fn start(
         &mut self,
         node: usize,
         program: &[OsString],
@@ -191,14 +196,14 @@ impl Cluster {
         Ok(())
     }
 
-    pub(in crate::cli::judge) fn send(&self, node: usize, line: &str) {
+    pub(in crate::programs::judge) fn send(&self, node: usize, line: &str) {
         if let Some(process) = &self.nodes[node] {
             process.input.send(line);
         }
     }
 
     /// Kills a node. The next call of [`Cluster::listen`] returns all its remaining output.
-    pub(in crate::cli::judge) fn kill(&mut self, node: usize) {
+    pub(in crate::programs::judge) fn kill(&mut self, node: usize) {
         let Some(process) = &mut self.nodes[node] else {
             return;
         };
@@ -209,7 +214,7 @@ impl Cluster {
         self.nodes[node] = None;
     }
 
-    pub(in crate::cli::judge) fn pause(&self, node: usize, pauses: bool) {
+    pub(in crate::programs::judge) fn pause(&self, node: usize, pauses: bool) {
         if let Some(process) = &self.nodes[node] {
             system::pause(&process.child, pauses);
         }
@@ -217,7 +222,7 @@ impl Cluster {
 
     /// Returns the buffered output of the nodes, or waits up to `wait` for some. It may return early with
     /// nothing.
-    pub(in crate::cli::judge) fn listen(&mut self, wait: Duration) -> Vec<Output> {
+    pub(in crate::programs::judge) fn listen(&mut self, wait: Duration) -> Vec<Output> {
         if self.held.is_empty() && self.receive(wait.min(POLL_INTERVAL)) {
             // Take the output that is ready, but only a bounded amount, so that a flood can't delay the
             // caller's timers.
@@ -233,7 +238,7 @@ impl Cluster {
 
     /// Kills all processes, and adds notes to the run about escaped processes and the limits of this
     /// platform.
-    pub(in crate::cli::judge) fn close(mut self, run: &mut Run) {
+    pub(in crate::programs::judge) fn close(mut self, run: &mut Run) {
         self.finish();
         for note in self.escapes.iter().map(|it| &**it).chain(system::LIMITS) {
             run.note(note);
@@ -242,7 +247,7 @@ impl Cluster {
 
     /// Kills all processes, including those that left their process group. Their last output can still be
     /// fetched.
-    pub(in crate::cli::judge) fn finish(&mut self) {
+    pub(in crate::programs::judge) fn finish(&mut self) {
         if self.started.is_empty() {
             return;
         }

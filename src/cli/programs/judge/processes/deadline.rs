@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::judge::failure::Load;
+use raftarium_judge::failure::Load;
 
 use super::system::ThreadTimes;
 
@@ -16,7 +16,7 @@ const MINUTE_US: u64 = 60_000_000;
 
 /// The time that a replica has taken for one input.
 #[derive(Default)]
-pub(in crate::cli::judge) struct Deadline {
+pub(in crate::programs::judge) struct Deadline {
     used_us: u64,
     load: Load,
     /// The times of each thread at the last sample, by the thread's id.
@@ -25,14 +25,14 @@ pub(in crate::cli::judge) struct Deadline {
 
 /// The reason why the judge stops waiting.
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::cli::judge) enum Expiry {
+pub(in crate::programs::judge) enum Expiry {
     Hangs,
     Starved(Load),
 }
 
 impl Deadline {
     /// Takes a sample of the replica's threads if one is due, `passed_us` after the input.
-    pub(in crate::cli::judge) fn check(
+    pub(in crate::programs::judge) fn check(
         &mut self,
         passed_us: u64,
         wait_us: u64,

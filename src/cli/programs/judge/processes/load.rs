@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use raftarium::judge::Run;
-use raftarium::judge::failure::{Clue, Doubt, Load};
+use raftarium_judge::Run;
+use raftarium_judge::failure::{Clue, Doubt, Load};
 
 use super::system;
 
@@ -29,7 +29,7 @@ const NOTE_BUSY: &str =
 
 /// Records how busy the machine is during one real-time run.
 #[derive(Debug, Default)]
-pub(in crate::cli::judge) struct Meter {
+pub(in crate::programs::judge) struct Meter {
     /// The cumulative measurements since the start of the run, one for each sample.
     samples: Vec<Load>,
     total: Load,
@@ -39,7 +39,7 @@ pub(in crate::cli::judge) struct Meter {
 
 impl Meter {
     /// Records that the judge's timer was due at `due_us` and fired at `now_us`.
-    pub(in crate::cli::judge) fn woke(&mut self, due_us: u64, now_us: u64) {
+    pub(in crate::programs::judge) fn woke(&mut self, due_us: u64, now_us: u64) {
         let late_us = now_us.saturating_sub(due_us);
         if late_us > JITTER_US {
             self.total.late_us += late_us;
@@ -47,12 +47,16 @@ impl Meter {
     }
 
     /// True if the next sample is due.
-    pub(in crate::cli::judge) fn is_due(&self, now_us: u64) -> bool {
+    pub(in crate::programs::judge) fn is_due(&self, now_us: u64) -> bool {
         now_us >= self.total.passed_us + SAMPLE_US
     }
 
     /// Takes a sample of the threads of all replicas.
-    pub(in crate::cli::judge) fn sample(&mut self, now_us: u64, threads: Vec<system::ThreadTimes>) {
+    pub(in crate::programs::judge) fn sample(
+        &mut self,
+        now_us: u64,
+        threads: Vec<system::ThreadTimes>,
+    ) {
         let mut waiting_by_replica = BTreeMap::<u32, u64>::new();
         for thread in threads {
             let before = self.threads.insert(thread.id, thread).unwrap_or_default();
@@ -66,7 +70,7 @@ impl Meter {
     }
 
     /// Returns the measurements for this part of the run, widened to the nearest samples before and after it.
-    pub(in crate::cli::judge) fn between(&self, from_us: u64, until_us: u64) -> Load {
+    pub(in crate::programs::judge) fn between(&self, from_us: u64, until_us: u64) -> Load {
         let first = self.samples.iter().rfind(|it| it.passed_us <= from_us);
         let last = self.samples.iter().find(|it| it.passed_us >= until_us);
         let (first, last) = (
@@ -86,7 +90,7 @@ impl Meter {
     /// Takes a busy machine into account in the run's verdict. If the run failed only by a timeout, examines
     /// the `wait_us` before the failure: a very busy machine makes the run undecided, and a busy one adds a
     /// hint. A run without a failure gets a note if the machine was very busy.
-    pub(in crate::cli::judge) fn review(&self, run: &mut Run, wait_us: u64) {
+    pub(in crate::programs::judge) fn review(&self, run: &mut Run, wait_us: u64) {
         match &mut run.failure {
             Some(failure) if failure.is_timeout() => {
                 let load = self.between(failure.at_us.saturating_sub(wait_us), failure.at_us);
@@ -103,7 +107,7 @@ impl Meter {
 
     /// Does the same for a whole run of the networks course, but returns the doubt and leaves the failure in place.
     /// The course's simulator would meet the load that the replicas make, so only other work excuses a failure.
-    pub(in crate::cli::judge) fn review_course(&self, run: &mut Run) -> Option<Doubt> {
+    pub(in crate::programs::judge) fn review_course(&self, run: &mut Run) -> Option<Doubt> {
         let load = self.between(0, run.end_us);
         match &mut run.failure {
             Some(failure) if failure.is_timeout() && is_overloaded(load) => {
@@ -119,12 +123,12 @@ impl Meter {
 }
 
 /// True if the machine was busy enough to mention it to the user.
-pub(in crate::cli::judge) fn is_busy(load: Load) -> bool {
+pub(in crate::programs::judge) fn is_busy(load: Load) -> bool {
     100 * load.waiting_us > BUSY_PERCENT * load.passed_us
 }
 
 /// True if the machine was so busy that the measured times say little about the replicas.
-pub(in crate::cli::judge) fn is_overloaded(load: Load) -> bool {
+pub(in crate::programs::judge) fn is_overloaded(load: Load) -> bool {
     // Replicas that spin make each other wait. If they wait longer than they all run, other programs are to blame.
     let waiting_percent = if load.waiting_us > load.running_us {
         CROWDED_PERCENT
@@ -137,7 +141,7 @@ pub(in crate::cli::judge) fn is_overloaded(load: Load) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use raftarium::judge::failure::{Failure, Kind};
+    use raftarium_judge::failure::{Failure, Kind};
 
     use super::*;
 

@@ -7,11 +7,11 @@ use std::{env, fs, io};
 use super::system;
 
 /// Paths of files, relative to the working directory.
-pub(in crate::cli::judge) type Files = BTreeSet<PathBuf>;
+pub(in crate::programs::judge) type Files = BTreeSet<PathBuf>;
 
 /// Builds a mirror of the working directory below `root`, without the files in `left_out`, and returns its
 /// path. The parent folders are mirrored too, so that paths with `..` keep working.
-pub(in crate::cli::judge) fn mirror(root: &Path, left_out: &Files) -> io::Result<PathBuf> {
+pub(in crate::programs::judge) fn mirror(root: &Path, left_out: &Files) -> io::Result<PathBuf> {
     let here = env::current_dir()?;
     let left_out: BTreeSet<PathBuf> = left_out.iter().map(|file| here.join(file)).collect();
     let above = left_out.iter().flat_map(|file| file.ancestors().skip(1));

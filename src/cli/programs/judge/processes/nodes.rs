@@ -5,8 +5,8 @@ use std::ffi::OsString;
 use std::io;
 use std::time::{Duration, Instant};
 
-use raftarium::judge::Said;
-use raftarium::judge::lock_step::Nodes;
+use raftarium_judge::Said;
+use raftarium_judge::lock_step::Nodes;
 
 use super::cluster::{Cluster, Output};
 use super::deadline::{Deadline, Expiry};
@@ -16,7 +16,7 @@ const POLL_INTERVAL_US: u64 = 100_000;
 /// The maximum amount of output that is buffered for a node that writes out of turn, in bytes.
 const UNHEARD_BYTES_MAX: usize = 32 << 20;
 
-pub(in crate::cli::judge) struct Processes<'a> {
+pub(in crate::programs::judge) struct Processes<'a> {
     cluster: &'a mut Cluster,
     /// The command of each node.
     commands: Vec<Vec<OsString>>,
@@ -28,8 +28,8 @@ pub(in crate::cli::judge) struct Processes<'a> {
     /// The time at which the last input was sent.
     asked: Instant,
     deadline: Deadline,
-    pub(in crate::cli::judge) expiry: Option<Expiry>,
-    pub(in crate::cli::judge) error: Option<io::Error>,
+    pub(in crate::programs::judge) expiry: Option<Expiry>,
+    pub(in crate::programs::judge) error: Option<io::Error>,
 }
 
 #[derive(Default)]
@@ -40,7 +40,7 @@ struct Unheard {
 }
 
 impl<'a> Processes<'a> {
-    pub(in crate::cli::judge) fn new(
+    pub(in crate::programs::judge) fn new(
         cluster: &'a mut Cluster,
         commands: Vec<Vec<OsString>>,
         wait_us: u64,

@@ -15,7 +15,7 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use raftarium::judge::{LINE_BYTES_MAX, Said};
+use raftarium_judge::{LINE_BYTES_MAX, Said};
 
 use super::system;
 

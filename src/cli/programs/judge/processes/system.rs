@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-pub(in crate::cli::judge) use this::*;
+pub(in crate::programs::judge) use this::*;
 
 /// Returns the command that starts a replica's program.
 pub(super) fn command(program: &OsStr) -> Command {
@@ -18,20 +18,20 @@ pub(super) fn command(program: &OsStr) -> Command {
 /// Finds a program whose extension was left out. `Command` tries only `.exe`, but `npx` and `mvn` are batch files.
 /// `PATHEXT` is not used, because it also lists scripts such as `.js`, which only a shell can start.
 #[cfg(windows)]
-pub(in crate::cli::judge) fn with_extension(program: &OsStr) -> Option<PathBuf> {
+pub(in crate::programs::judge) fn with_extension(program: &OsStr) -> Option<PathBuf> {
     let find =
         |extension| which::which(PathBuf::from(program).with_added_extension(extension)).ok();
     ["exe", "com", "bat", "cmd"].into_iter().find_map(find)
 }
 
 #[cfg(not(windows))]
-pub(in crate::cli::judge) fn with_extension(_: &OsStr) -> Option<PathBuf> {
+pub(in crate::programs::judge) fn with_extension(_: &OsStr) -> Option<PathBuf> {
     None
 }
 
 /// Returns the processor time used by child processes that have ended. Only Linux reports it without unsafe
 /// code; elsewhere the result is zero.
-pub(in crate::cli::judge) fn processor_time_of_children() -> Duration {
+pub(in crate::programs::judge) fn processor_time_of_children() -> Duration {
     let stat = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
     let fields = stat
         .rsplit(')')
@@ -48,19 +48,19 @@ pub(in crate::cli::judge) fn processor_time_of_children() -> Duration {
 
 /// The times of one thread since its start.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::cli::judge) struct ThreadTimes {
-    pub(in crate::cli::judge) id: u32,
+pub(in crate::programs::judge) struct ThreadTimes {
+    pub(in crate::programs::judge) id: u32,
     /// The thread's process group, which identifies the replica.
-    pub(in crate::cli::judge) group: u32,
-    pub(in crate::cli::judge) running_us: u64,
+    pub(in crate::programs::judge) group: u32,
+    pub(in crate::programs::judge) running_us: u64,
     /// The time for which the thread was runnable but had no processor.
-    pub(in crate::cli::judge) waiting_us: u64,
+    pub(in crate::programs::judge) waiting_us: u64,
     /// True if the thread runs, or waits for a processor or a disk. Such a wait is counted only once it ends.
-    pub(in crate::cli::judge) is_runnable: bool,
+    pub(in crate::programs::judge) is_runnable: bool,
 }
 
 /// Returns the times of all threads in these process groups. Only Linux reports them.
-pub(in crate::cli::judge) fn thread_times(groups: &[u32]) -> Vec<ThreadTimes> {
+pub(in crate::programs::judge) fn thread_times(groups: &[u32]) -> Vec<ThreadTimes> {
     // Wine shows Linux's `/proc`, but its processes have other ids there, and reading it is slow.
     if cfg!(windows) {
         return Vec::new();
@@ -107,7 +107,7 @@ fn group_of(process: u32) -> Option<u32> {
 }
 
 /// Returns the load average of the last minute, as Linux prints it.
-pub(in crate::cli::judge) fn load_average() -> Option<String> {
+pub(in crate::programs::judge) fn load_average() -> Option<String> {
     let text = std::fs::read_to_string("/proc/loadavg").ok()?;
     text.split_whitespace().next().map(str::to_owned)
 }

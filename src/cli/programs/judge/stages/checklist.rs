@@ -3,17 +3,17 @@
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use raftarium::judge::stages::named::{Checklist, Status, Test};
-use raftarium::judge::{Run, Settings};
+use raftarium_judge::stages::named::{Checklist, Status, Test};
+use raftarium_judge::{Run, Settings};
 
-use crate::cli::CliError;
-use crate::cli::judge::campaign::Judged;
-use crate::cli::judge::options::Options;
-use crate::cli::judge::progress::Progress;
-use crate::cli::judge::runner::Runner;
-use crate::cli::judge::shared_files::SharedFiles;
-use crate::cli::judge::summary::Summary;
-use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
+use crate::CliError;
+use crate::programs::judge::campaign::Judged;
+use crate::programs::judge::options::Options;
+use crate::programs::judge::progress::Progress;
+use crate::programs::judge::runner::Runner;
+use crate::programs::judge::shared_files::SharedFiles;
+use crate::programs::judge::summary::Summary;
+use crate::terminal::{BAD, GOOD, Text, UNSURE};
 
 /// The results of a stage's named tests.
 pub(super) struct Tested {

@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::ladder::{Ladder, Rung, Status};
-use crate::cli::judge::options::Options;
-use crate::cli::output::{Format, Output};
-use crate::cli::terminal::Text;
-use crate::cli::{CliError, signals};
+use crate::output::{Format, Output};
+use crate::programs::judge::options::Options;
+use crate::terminal::Text;
+use crate::{CliError, signals};
 
 const STOPPED: &str = "The judge was stopped before it had finished, perhaps by a limit on time or memory. \
                        The stages that had passed keep their points.";
@@ -76,11 +76,11 @@ fn test(rung: &Rung, overall: &str) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use raftarium::judge::stages::Stage;
+    use raftarium_judge::stages::Stage;
 
     use super::*;
-    use crate::cli::Exit;
-    use crate::cli::judge::summary::Summary;
+    use crate::Exit;
+    use crate::programs::judge::summary::Summary;
 
     #[test]
     fn an_undecided_or_interrupted_stage_is_neither_passed_nor_failed() {

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::judge::evidence;
-use raftarium::judge::stages::named::Checklist;
-use raftarium::judge::stages::{Cost, Stage};
+use raftarium_judge::evidence;
+use raftarium_judge::stages::named::Checklist;
+use raftarium_judge::stages::{Cost, Stage};
 use serde::Serialize;
 
 use super::checklist;
-use crate::cli::Exit;
-use crate::cli::judge::findings::{self, print_costs};
-use crate::cli::judge::summary::{SCREEN_LINES, Summary};
-use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
+use crate::Exit;
+use crate::programs::judge::findings::{self, print_costs};
+use crate::programs::judge::summary::{SCREEN_LINES, Summary};
+use crate::terminal::{BAD, GOOD, Text, UNSURE};
 
 /// The results of the chosen stages, in their order.
 #[derive(Serialize)]
@@ -346,7 +346,7 @@ impl Rung {
 
 #[cfg(test)]
 mod tests {
-    use raftarium::judge::stages::named::{self, TestResult};
+    use raftarium_judge::stages::named::{self, TestResult};
 
     use super::*;
 

@@ -12,17 +12,17 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use raftarium::judge::stages::Stage;
-use raftarium::judge::{Run, evidence};
+use checklist::Tested;
+use ladder::{Ladder, Rung};
+use raftarium_judge::stages::Stage;
+use raftarium_judge::{Run, evidence};
 
 use super::adapter::{Adapter, Timing};
 use super::campaign::{Judged, judge};
 use super::ending::{conclude, write_report};
 use super::options::{Choice, Options};
-use crate::cli::terminal::Text;
-use crate::cli::{CliError, Exit, write_json};
-use checklist::Tested;
-use ladder::{Ladder, Rung};
+use crate::terminal::Text;
+use crate::{CliError, Exit, write_json};
 
 /// Judges the user's program in the chosen stages.
 pub(super) fn run(

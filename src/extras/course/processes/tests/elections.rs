@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use super::*;
-use crate::judge::run::Run;
 use Cause::{AnswersEarly, EntriesNotApplied, ReadBeforeApply, VotesForOlderLog, VotesMiscounted};
+use raftarium_judge::run::Run;
+
+use super::*;
 
 /// A message between replicas: its time in milliseconds, its type, its term, and whether its sender names itself as
 /// the leader.

@@ -1,8 +1,9 @@
 //! Tests the warnings about two leaders and about duplicate answers.
 
+use raftarium_judge::failure::Clue;
+use raftarium_judge::run::Run;
+
 use super::*;
-use crate::judge::failure::Clue;
-use crate::judge::run::Run;
 
 /// Returns the messages that a problem's clues quote.
 fn quoted(run: &Run, problem: &Failure) -> Vec<Value> {

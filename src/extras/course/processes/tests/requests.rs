@@ -1,7 +1,8 @@
 //! Tests that unanswered requests are followed to the furthest point that they reach.
 
+use raftarium_judge::failure::{Clue, CourseClue, Fate, NamedLeader};
+
 use super::*;
-use crate::judge::failure::{Clue, CourseClue, Fate, NamedLeader};
 
 /// Returns the messages with which a replica reacts to a request, given the correct answer.
 type Reaction = fn(&Value, Value) -> Vec<Value>;

@@ -13,7 +13,7 @@ use std::path::Path;
 
 use crate::adapters::manifest::{Checksums, CopyManifest, MANIFEST};
 use crate::adapters::{AdapterError, Host};
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 const FOLDER: &str = "raftarium_files";
 /// Unlike the light script, this one is a single file, and also works in a page that is opened from a disk.

@@ -13,7 +13,7 @@ use crate::adapters::cluster_files::PageFiles;
 use crate::adapters::pages::tag_mistakes::{TagSyntax, check_html};
 use crate::adapters::pages::tags::{CLUSTER, WaitingTag, may_have_tag, waiting_in_html};
 use crate::adapters::report::NotesReport;
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 /// The name in warnings, since pandoc does not name the file.
 const DOCUMENT: &str = "the document";

@@ -7,7 +7,7 @@ use crate::adapters::assets;
 use crate::adapters::pages::page::{NotesPage, with_references};
 use crate::adapters::pages::tags::{CLUSTER, WaitingTag, waiting_in_page};
 use crate::adapters::report::NotesReport;
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 /// The advice for a format such as PDF or EPUB.
 pub(crate) const NO_SCRIPTS: &str =

@@ -15,13 +15,13 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use slides::MarkdownDeck;
 
 use super::copy::NotesCopy;
 use super::pages::page::{FoundBlock, NotesPage};
 use super::sources::NotesFile;
-use crate::notes::{Block, BlockKind, Image, Locale, Severity};
+use crate::blocks::{Block, BlockKind, Image, Locale, Severity};
 use crate::story::{Layout, SlideArea};
-use slides::MarkdownDeck;
 
 const ESCAPED_IN_NAME: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 /// A prefix is already an address, and keeps the signs that divide one.

@@ -3,15 +3,15 @@
 
 use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
+use raftarium_raft::NUMBER_MAX;
+use raftarium_runs::document::Document;
+use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
 use super::html_tokens::StartTag;
 use super::tag_mistakes::TagSyntax;
 use crate::adapters::cluster_files::{HAS_SOLUTION, is_lesson_with_solution};
-use crate::document::Document;
-use crate::raft::NUMBER_MAX;
-use crate::sim::scenario::{Shipped, demonstrations, shipped};
 use crate::story::typos::nearest;
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 const LESSON_COUNT: usize = 10;
 const LEVELS: &str = "none, play, steps, all";

@@ -11,9 +11,10 @@
 //! A *fence* is the backticks or tildes around a code block. The words follow pandoc's notation: `.name` is a class,
 //! `#name` is an id, and `name=value` is an option. A *generator* is a tool that makes a site of Markdown.
 
-use crate::figure::first_line;
-use crate::notes::BlockKind;
 use raftarium_input::plain::echo;
+
+use crate::blocks::BlockKind;
+use crate::tables::first_line;
 
 const UNKNOWN_KIND: &str = "This block is not checked. Did you mean `raft-story` or `raft-logs`?";
 /// The directives of Sphinx's Markdown whose contents are code. Those of any other, such as `{note}`, are Markdown.

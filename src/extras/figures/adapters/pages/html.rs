@@ -17,7 +17,7 @@ use super::html_code::authors_part;
 use super::html_text::recover;
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content, tokens};
 use super::page::{BlockLines, FoundBlock, LineIndex, NotesPage};
-use crate::notes::BlockKind;
+use crate::blocks::BlockKind;
 
 pub(crate) fn read(text: String) -> NotesPage {
     NotesPage {

@@ -8,7 +8,7 @@
 //! ```
 
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content};
-use crate::notes::BlockKind;
+use crate::blocks::BlockKind;
 
 /// Generators add these elements, and an author may add a picture for readers without scripts.
 const ADDITIONS: [&str; 7] = [

@@ -8,7 +8,7 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use crate::notes::{BlockKind, Image};
+use crate::blocks::{BlockKind, Image};
 
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The characters that have a meaning in some dialect of Markdown.

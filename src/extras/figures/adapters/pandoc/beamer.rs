@@ -12,8 +12,6 @@
 //! A *figure* is a story or a table, which arrives as a code block. A *block* is a node of pandoc's JSON, such as a
 //! paragraph, with its type in `"t"`.
 
-use crate::notes::{BlockKind, Image};
-use crate::story::SlideArea;
 use serde_json::Value;
 
 use super::code::{self, MarkedCode};
@@ -21,6 +19,8 @@ use super::deck::WrittenSlide;
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
 use super::slide_room::{self as room, TextSize};
+use crate::blocks::{BlockKind, Image};
+use crate::story::SlideArea;
 
 /// LaTeX's `\textheight` in the default theme, in pixels of a slide that is 720 high. It is rounded down, so that
 /// a picture does not shrink when its height is rounded to whole percent.

@@ -9,12 +9,12 @@
 //! That line is the block's *fence*. This module reads the caption and a width in percent, which only pandoc supports.
 //! `FenceInfo` reads the rest. Each `Value` is a node of pandoc's JSON, with its type in `"t"`.
 
-use crate::figure::first_line;
-use crate::notes::BlockKind;
 use serde_json::Value;
 
 use super::nodes::{self, Attributes};
 use crate::adapters::pages::fence_info::FenceInfo;
+use crate::blocks::BlockKind;
+use crate::tables::first_line;
 
 /// A code block that is marked as a story or a table.
 pub(super) struct MarkedCode {

@@ -23,9 +23,9 @@ use crate::adapters::origins::BlockOrigins;
 use crate::adapters::pages::page::FoundBlock;
 use crate::adapters::report::{NotesReport, PageSettings};
 use crate::adapters::{AdapterError, Host};
-use crate::notes::{Block, BlockKind, Image, Locale, Severity};
+use crate::blocks::{Block, BlockKind, Image, Locale, Severity};
 use crate::story::{Layout, SlideArea};
-use crate::text::translation::Language;
+use crate::translation::Language;
 
 const LOST_TABS: &str =
     "If this table has tabs, give pandoc `--preserve-tabs`. Otherwise it turns them into spaces.";

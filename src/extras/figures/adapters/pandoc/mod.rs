@@ -34,14 +34,14 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::path::Path;
 
-use serde_json::Value;
-
-use super::{AdapterError, Host, Verdict, live, write_json};
-use crate::text::translation::Language;
 use deck::WrittenSlide;
 use drawer::Drawer;
+use serde_json::Value;
 use target::{Medium, Target};
 use web::WebPage;
+
+use super::{AdapterError, Host, Verdict, live, write_json};
+use crate::translation::Language;
 
 /// The names in the metadata by which an author sets up the filter.
 const SETTINGS: [&str; 2] = ["raftarium-answers", "raftarium-script"];

@@ -16,7 +16,7 @@ use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
 use super::target::{Medium, Target};
 use super::{paper_width, typst};
-use crate::notes::{PrintedFigure, Severity};
+use crate::blocks::{PrintedFigure, Severity};
 
 /// LaTeX queues figures until a page has room, and fails if that queue grows too long. So `\clearpage` empties the
 /// queue after this many parts.

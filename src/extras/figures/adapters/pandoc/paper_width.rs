@@ -13,7 +13,7 @@
 use super::code::MarkedCode;
 use super::nodes::Attributes;
 use super::target::{Medium, Target};
-use crate::notes::{Image, PrintedFigure, Sheet};
+use crate::blocks::{Image, PrintedFigure, Sheet};
 
 /// A line of a page with usual margins has about this share of a sheet's pixels, at 96 pixels to the inch.
 const LINE_PERCENT: i32 = 85;

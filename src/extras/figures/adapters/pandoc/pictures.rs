@@ -13,7 +13,7 @@ use xxhash_rust::xxh64::xxh64;
 use super::nodes::{ImageNode, raw_latex};
 use super::target::{Medium, PictureType, Target};
 use crate::adapters::{AdapterError, Host};
-use crate::notes::Image;
+use crate::blocks::Image;
 
 const FOLDER: &str = "raftarium_files";
 const NO_CONVERTER: &str = "The program rsvg-convert is missing or has failed, so the pictures stay SVG, \

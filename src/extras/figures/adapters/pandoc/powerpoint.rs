@@ -15,14 +15,14 @@
 //! paragraph, with its type in `"t"`. A `Div` is a group of blocks. The author's one slide becomes several *pages*:
 //! each is the list of blocks for one finished slide, without the heading.
 
-use crate::notes::BlockKind;
-use crate::story::SlideArea;
 use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::deck::{self, Page, WrittenSlide};
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode};
+use crate::blocks::BlockKind;
+use crate::story::SlideArea;
 
 // These are the measures of pandoc's template, in pixels of a slide of 1280 by 720.
 const COLUMN_WIDTH: i32 = 565;

@@ -7,13 +7,13 @@
 //! Beamer is LaTeX's class for talks. A *figure* is one of our stories or tables, which is still a code block here. A
 //! *block* is a paragraph, a list or the like in pandoc's JSON, where each node is `{"t": TYPE, "c": CONTENT}`.
 
-use crate::notes::BlockKind;
-use crate::story::{SlideArea, length_in_pixels};
 use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::deck;
 use super::nodes::{self, Attributes};
+use crate::blocks::BlockKind;
+use crate::story::{SlideArea, length_in_pixels};
 
 const SLIDE_HEIGHT: i32 = 720;
 pub(super) const CAPTION_HEIGHT: i32 = 56;

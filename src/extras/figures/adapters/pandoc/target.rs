@@ -5,7 +5,7 @@
 use serde_json::Value;
 
 use crate::adapters::Host;
-use crate::notes::{PAPER_WIDTH, Sheet};
+use crate::blocks::{PAPER_WIDTH, Sheet};
 
 /// pandoc's LaTeX article has only 345 by 550 pt for text. In a picture of this width, the smallest text keeps 7 pt.
 /// The height leaves some lines for a caption.

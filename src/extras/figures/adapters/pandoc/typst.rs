@@ -6,7 +6,7 @@
 use serde_json::{Value, json};
 
 use super::nodes::Attributes;
-use crate::notes::Image;
+use crate::blocks::Image;
 
 /// Chooses the function that draws an image from its bytes.
 const FROM_BYTES: &str = "(if sys.version < version(0, 13) { image.decode } else { image })";

@@ -9,10 +9,10 @@
 //!
 //! `sentence!(advice_before, line)` puts `line` into the sentence with that key in `src/text/en/narration.json`.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::RoleKind;
 
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::director::LostVote;
 use crate::story::grammar::{Claim, Election, Repeat, Selection, Sending, Statement, VoteRequest};
 use crate::story::script::Script;

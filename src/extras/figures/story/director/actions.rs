@@ -2,13 +2,13 @@
 //!
 //! An action narrates its own effects: if a delivered vote elects A, the transcript says so at once.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Protocol;
+use raftarium_sim::view::MessageView;
 
 use super::{Director, Outcome, answers, messages, notices, preparation};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
-use crate::sim::view::MessageView;
 
 /// A bound on the simulator's work. A story of 200 lines takes a few thousand of its events.
 const EVENTS_MAX: u64 = 500_000;

@@ -3,14 +3,14 @@
 //! A timeout makes a candidate send its vote requests, which wait in the network. `A asks B` delivers one, and then the
 //! reply. A request can still arrive after its election is over, and the picture then labels it as old.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::action::Action;
+use raftarium_sim::view::{MessageKind, MessageView};
 
 use super::receivers::{Audience, describe_no_receivers, receivers};
 use super::state::Visible;
 use super::{Director, Named, Outcome, leadership, messages};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::view::{MessageKind, MessageView};
 use crate::story::MessageFate;
 use crate::story::grammar::{Delivery, Round};
 

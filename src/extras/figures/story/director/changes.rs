@@ -3,8 +3,9 @@
 //! A log is reported as a difference. If its terms were `1 2 2` and are now `1 3`, then one entry is *kept*, and an
 //! entry of term 3 is *appended*.
 
+use raftarium_raft::ReplicaId;
+
 use super::{Director, labels};
-use crate::raft::ReplicaId;
 use crate::story::{ReplicaChange, StoryEntry};
 
 /// The number of a store's keys that a picture may show.

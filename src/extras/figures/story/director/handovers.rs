@@ -11,15 +11,15 @@
 
 use std::mem::take;
 
+use raftarium_raft::{ReplicaId, TransferDecision};
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Protocol;
 
 use super::messages::{Handover, receiver, sender};
 use super::replication::Extent;
 use super::state::{Cluster, Visible};
 use super::{Director, Named, Outcome, messages, replication};
-use crate::raft::{ReplicaId, TransferDecision};
-use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
 use crate::story::MessageFate;
 use crate::story::grammar::Delivery;
 

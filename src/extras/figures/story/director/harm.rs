@@ -4,14 +4,14 @@
 //! [`HarmReport`]: a sentence with the author's names, and the replicas at which the picture draws a red sign. An
 //! example is “A answers a read without entry 2, which a client has already seen.”
 
+use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sentence::{Text, ToText, sentence};
+use raftarium_sim::property::NO_STALE_READ;
+use raftarium_sim::property::harm::{HarmKind, HarmReport, Party};
+use raftarium_sim::violation::Violation;
 
 use super::Director;
 use super::state::Cluster;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::property::NO_STALE_READ;
-use crate::sim::property::harm::{HarmKind, HarmReport, Party};
-use crate::sim::violation::Violation;
 
 /// Records that a replica has answered a read without the committed entry at this index.
 pub(super) fn note_stale_read(director: &mut Director, replica: ReplicaId, index: LogIndex) {

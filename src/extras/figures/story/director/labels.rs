@@ -3,14 +3,14 @@
 //! An arrow has a *title*, such as `AppendEntries`, and a short *label*, such as `x=1`. Its *fields*, such as
 //! `prevLogIndex=0`, appear when the reader points at it.
 
+use raftarium_raft::Body;
 use raftarium_sentence::{Join, Text, ToText, sentence};
+use raftarium_sim::view::{EntryView, MessageKind, MessageView};
 
 use super::messages::sender;
 use super::{Director, replication};
-use crate::figure::labels::entries;
-use crate::raft::Body;
-use crate::sim::view::{EntryView, MessageKind, MessageView};
 use crate::story::MessageFate;
+use crate::tables::labels::entries;
 
 /// The number of entries that a message's fields list.
 const LISTED_MAX: usize = 6;

@@ -15,11 +15,11 @@
 //!
 //! A picture shows the logs at the end of its step. So a marked entry must exist from the mark's line until then.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
 
 use super::subjects::without_outsiders;
 use super::{Director, Named, Outcome};
-use crate::raft::ReplicaId;
 use crate::story::grammar::{Group, MarkTarget, Statement, WrittenMark};
 use crate::story::{Mark, ReplicaChange};
 

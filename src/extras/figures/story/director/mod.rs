@@ -60,20 +60,19 @@ mod subjects;
 mod timeouts;
 mod votes;
 
-use raftarium_sentence::Text;
-
-use crate::raft::{Position, Refusal};
-use crate::sim::action::MessageId;
-use crate::story::Bugs;
-use crate::story::script::Script;
 use finding::Finding;
 use messages::PendingMessages;
 use named::Named;
-use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
-
 pub(super) use preparation::prepare;
+use raftarium_raft::{Position, Refusal};
+use raftarium_sentence::Text;
+use raftarium_sim::action::MessageId;
 pub(super) use release::release;
+use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 pub(super) use state::{LostVote, command_label};
+
+use crate::story::Bugs;
+use crate::story::script::Script;
 
 /// The result of performing a line, or a part of one. The error is the reason why the line cannot happen.
 type Outcome<T = ()> = Result<T, Text>;

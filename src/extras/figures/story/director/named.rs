@@ -1,6 +1,7 @@
 //! The replicas that a line is about: `B C crash` lists them, and `all crash` leaves the choice to the verb.
 
-use crate::raft::ReplicaId;
+use raftarium_raft::ReplicaId;
+
 use crate::story::grammar::Selection;
 
 /// The word `all`, or a list of replicas. It borrows a line's [`Selection`], or a list that the director has made.

@@ -3,11 +3,11 @@
 //! After each action, such as the delivery of a message, the simulator lists what has happened. For example, the notice
 //! `LeaderElected { replica: 1, term: 2 }` becomes “A becomes the leader of term 2.” Routine notices are skipped.
 
+use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sentence::sentence;
+use raftarium_sim::notice::TraceEvent;
 
 use super::{Director, harm, membership};
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::notice::TraceEvent;
 
 /// Narrates and records whatever the simulator has reported since the last call.
 pub(super) fn describe_notices(director: &mut Director) {

@@ -11,13 +11,13 @@
 //!
 //! The choice never looks at an answer, since that would be a hint. The painter leaves out the lines that it draws.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::MessageKind;
 
 use super::Director;
 use super::subjects::subjects;
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::sim::view::MessageKind;
 use crate::story::grammar::{Claim, Repeat, Selection, Statement};
 use crate::story::script::{Line, Script};
 use crate::story::{MessageFate, PerformedStep, Premises, RetoldLine, posing};

@@ -3,11 +3,11 @@
 //! If C has crashed, `A sends to all` goes only to B, while `A sends to C` is an error. If B has crashed too, `A sends
 //! to all` still plays, and the reader is told that A reaches nobody.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
 
 use super::state::{Cluster, Explanation};
 use super::{Director, Named, Outcome};
-use crate::raft::ReplicaId;
 use crate::story::MessageFate;
 use crate::story::grammar::Group;
 

@@ -4,11 +4,11 @@
 //! rules. So the story so far is *rehearsed*: a second cluster performs it, and then holds the election. The first
 //! cluster stays as it is.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
 
 use super::finding::Finding;
 use super::{Director, Outcome, prepare};
-use crate::raft::ReplicaId;
 use crate::story::grammar::{Delivery, Election, Selection, Statement};
 use crate::story::script::Line;
 

@@ -3,11 +3,12 @@
 //! Time stands still during a story. At [`Rules::LIVE_US`] the usual settings return, and timers begin to run. The
 //! result is an ordinary recording of the story's actions, which opens at that moment.
 
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Rules;
+use raftarium_sim::{FORMAT, Moment, Recording, ShownMoment};
+
 use super::state::client_of;
 use super::{Director, messages};
-use crate::sim::action::Action;
-use crate::sim::scenario::Rules;
-use crate::sim::{FORMAT, Moment, Recording, ShownMoment};
 
 /// Lets time begin to pass, and returns a recording that opens at that moment.
 pub(in crate::story) fn release(mut director: Director) -> Recording {

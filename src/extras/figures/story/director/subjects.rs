@@ -3,8 +3,9 @@
 //! `B C are followers` names them. `all are followers` does not: its author hardly means a replica that has crashed, or
 //! that is no member. Replicas may disagree about the members, so the *best-informed* one decides.
 
+use raftarium_raft::ReplicaId;
+
 use super::{Director, Named};
-use crate::raft::ReplicaId;
 use crate::story::grammar::{Claim, Group};
 
 /// Returns the replicas for each of which a claim is checked. A claim about the whole cluster has none.

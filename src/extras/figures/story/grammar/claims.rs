@@ -1,9 +1,10 @@
 //! The facts that a story can claim. The line `A leads` stops the story if it is false, and `? A leads` asks the reader.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
+use raftarium_sim::view::RoleKind;
+
 use super::{Change, Selection};
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::Seat;
 
 /// A statement about the cluster. `holds` is false if the line has a `not`.

@@ -1,7 +1,8 @@
 //! The details that a story's event lines give, such as who sends what to whom. `Statement` has one variant for each
 //! kind of line, and holds these values.
 
-use crate::raft::ReplicaId;
+use raftarium_raft::ReplicaId;
+
 use crate::story::{MessageFate, Seat};
 
 /// A list of replicas.

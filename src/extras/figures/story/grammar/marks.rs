@@ -7,12 +7,12 @@
 //! | `mark entries 2-4 at A B > 2 of 3` | three entries in two logs, and writes “2 of 3” beside them |
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_text::printable::printed;
 
 use super::names::{find_name, means_all, replica};
 use super::{Selection, words_of};
 use crate::story::tokens::Token;
 use crate::story::wording::WordedLine;
-use crate::text::printable::printed;
 
 /// A mark's words must fit beside its ring.
 const CHARACTERS_MAX: usize = 80;

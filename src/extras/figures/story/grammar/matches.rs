@@ -1,10 +1,10 @@
 //! Holds the values that a line gives to a pattern's placeholders.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Text, sentence};
 
 use super::Selection;
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
 
 /// The greatest term, index or count.
 const NUMBER_MAX: u64 = 9_999;

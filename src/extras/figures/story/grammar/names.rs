@@ -1,9 +1,9 @@
 //! Finds the replica that a word names. After `replicas: A B C`, both `B` and `b` are the replica with the id 2.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::pattern::{PatternItem, form_patterns};
-use crate::raft::ReplicaId;
 use crate::story::tokens::Token;
 
 /// The keywords that are in no form.

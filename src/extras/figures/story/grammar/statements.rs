@@ -3,12 +3,13 @@
 //! Most statements are *events*, which make something happen: `A wins`. A *claim* changes nothing, and stops the story if
 //! it is false: `A leads`. A *question* asks the reader about a claim: `? A leads`. A *caption* ends a step.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
+
 use super::{
     Change, Claim, DataLoss, Election, Group, Links, NewEntries, Repeat, Selection, Sending,
     VoteRequest, WrittenMark,
 };
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
 use crate::story::question::Question;
 
 /// The meaning of a line.

@@ -7,13 +7,14 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::log::CellStyle;
+use raftarium_runs::svg::typeset::Font;
+
 use super::content::column::Lifeline;
 use super::content::descriptions::ColumnDetails;
 use super::content::signs::Sign;
 use super::content::state::Period;
 use super::content::styled::StyledRun;
-use crate::svg::log::CellStyle;
-use crate::svg::typeset::Font;
 
 /// The radius of the disc of a tick or a cross.
 pub(crate) const DISC_RADIUS: i32 = 7;

@@ -41,22 +41,22 @@ mod slides;
 
 use std::ops::Range;
 
-use raftarium_sentence::Text;
-
-pub use options::{Hidden, Layout, PictureOptions, StoryView};
-pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
-pub use sheets::FigurePart;
-pub use slides::{Slide, SlideArea, SlidePaging, SlideWarning, Slides};
-
-use super::{StoryPerformance, posing};
-use crate::svg::Translate;
 use content::PictureSource;
 use content::legend::{LegendKey, LegendScope, Motion};
 use content::outline::{FixedLabels, Outline};
 use layout::grid::Grid;
 use layout::strip::Strip;
 use markup::Theme;
+pub use options::{Hidden, Layout, PictureOptions, StoryView};
+use raftarium_runs::svg::Translate;
+use raftarium_sentence::Text;
+pub(crate) use screen::ScreenQuestion;
+pub use screen::{ScreenPictures, ScreenStep, UnansweredStep};
+pub use sheets::FigurePart;
 use sizes::Sizes;
+pub use slides::{Slide, SlideArea, SlidePaging, Slides};
+
+use super::{StoryPerformance, posing};
 
 /// The greatest product of columns and replicas in one picture. A larger picture shows only the logs.
 const CROSSINGS_MAX: usize = 10_000;

@@ -1,8 +1,7 @@
 //! The choices that an author makes about a story's picture.
 
+use raftarium_runs::svg::Colours;
 use serde::{Deserialize, Serialize};
-
-use crate::svg::Colours;
 
 /// The size, the colours and the contents of a picture.
 #[derive(Clone, Debug, Deserialize)]
@@ -70,7 +69,7 @@ pub enum Layout {
 
 impl PictureOptions {
     /// The least width. A smaller one counts as this.
-    pub const WIDTH_MIN: i32 = 280;
+    pub(crate) const WIDTH_MIN: i32 = 280;
     /// The greatest width. A larger one counts as this.
     pub const WIDTH_MAX: i32 = 4_000;
 

@@ -8,11 +8,11 @@
 //! part 2:  step 3, legend      the legend takes the last step with it
 //! ```
 
+use raftarium_runs::svg::Svg;
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::drawing::{Point, SizedDrawing, point};
 use super::{Painter, markup};
-use crate::svg::Svg;
 
 /// As much of a figure as fits on one page.
 pub struct FigurePart {

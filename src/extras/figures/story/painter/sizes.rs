@@ -3,9 +3,9 @@
 //! The layout takes them all from one [`Sizes`], so another medium needs only another value. The shapes of signs and
 //! arrowheads and the widths of lines are fixed, and grow only with the whole picture.
 
-use crate::svg::log::CellSizes;
-use crate::svg::times;
-use crate::svg::typeset::Font;
+use raftarium_runs::svg::log::CellSizes;
+use raftarium_runs::svg::times;
+use raftarium_runs::svg::typeset::Font;
 
 /// All sizes of a picture.
 #[derive(Clone, Copy)]

@@ -6,11 +6,11 @@
 //! reader has answered it. A *harm* is the damage that a bug has done.
 
 use raftarium_sentence::Text;
+use raftarium_sim::property::harm::HarmReport;
+use raftarium_sim::view::MessageKind;
 use serde::Serialize;
 
 use super::ReplicaChange;
-use crate::sim::property::harm::HarmReport;
-use crate::sim::view::MessageKind;
 
 /// The ID that stands for the client, as the sender or the receiver of a [`StoryMessage`].
 pub(in crate::story) const CLIENT: u16 = 0;

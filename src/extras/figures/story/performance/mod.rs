@@ -10,16 +10,16 @@ mod events;
 mod replicas;
 mod steps;
 
-use raftarium_sentence::{Text, sentence};
-use serde::Serialize;
-
-use super::StoryDoubt;
-
 pub(super) use events::CLIENT;
 pub use events::{MessageFate, Origin, PerformedEvent, StoryMessage};
+use raftarium_sentence::{Text, sentence};
 pub(super) use replicas::ReplicaState;
-pub use replicas::{ReplicaChange, Seat, StoryEntry};
-pub use steps::{Mark, PerformedStep, Premises, QuestionSubject, RetoldLine, StoryQuestion};
+pub(crate) use replicas::{ReplicaChange, Seat, StoryEntry};
+use serde::Serialize;
+pub use steps::{Mark, PerformedStep, StoryQuestion};
+pub(crate) use steps::{Premises, QuestionSubject, RetoldLine};
+
+use super::StoryDoubt;
 
 /// A story, performed to its end or to the first line that cannot happen.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -6,10 +6,9 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::{Membership, ReplicaId};
 use raftarium_sentence::Text;
-
-use crate::raft::{Membership, ReplicaId};
-use crate::sim::view::RoleKind;
+use raftarium_sim::view::RoleKind;
 
 /// The new state of a replica. Only the log is given as a difference, so that long stories stay small.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,7 +90,7 @@ impl ReplicaState {
 
 /// A replica's place in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Seat {
+pub(crate) enum Seat {
     /// It counts for majorities, in either half of a joint configuration.
     Voter,
     /// It gets the log, but has no vote.

@@ -9,13 +9,13 @@
 //!
 //! A `Text` is a sentence that can still be translated. A *harm* is the damage that a bug has done.
 
+use raftarium_runs::svg::Translate;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::property::harm::HarmReport;
 use serde::Serialize;
 
 use super::PerformedEvent;
-use crate::figure::labels::entries;
-use crate::sim::property::harm::HarmReport;
-use crate::svg::Translate;
+use crate::tables::labels::entries;
 
 /// The lines up to a caption. A story without captions has a step for each line.
 #[derive(Clone, Debug, Default, Serialize)]

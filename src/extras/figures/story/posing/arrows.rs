@@ -4,8 +4,8 @@
 //! `leaderCommit=1`. The fields are always left out.
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::MessageKind;
 
-use crate::sim::view::MessageKind;
 use crate::story::StoryMessage;
 use crate::story::performance::CLIENT;
 

@@ -14,9 +14,10 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_sim::view::MessageKind;
+
 use super::arrows::labelled_arrow_of;
 use super::{asks_about, row};
-use crate::sim::view::MessageKind;
 use crate::story::performance::ReplicaState;
 use crate::story::{Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange};
 

@@ -5,17 +5,17 @@
 //!
 //! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::RoleKind;
 
 use super::names::selected;
 use super::parts_of_change;
-use crate::figure::labels::entries;
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::Seat;
 use crate::story::director::command_label;
 use crate::story::grammar::{Claim, ConfigurationTest, Selection};
 use crate::story::script::Script;
+use crate::tables::labels::entries;
 
 /// Returns the phrase for a claim. `holds` is false in a claim with `not`.
 pub(in crate::story) fn claim(script: &Script, claim: &Claim) -> Text {

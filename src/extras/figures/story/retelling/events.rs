@@ -3,12 +3,12 @@
 //!
 //! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Text, sentence};
 
 use super::faults;
 use super::names::{each, listed, receivers};
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
 use crate::story::director::command_label;
 use crate::story::grammar::{
     Election, NewEntries, Repeat, Selection, Sending, Statement, VoteRequest,

@@ -3,10 +3,10 @@
 //!
 //! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
 
 use super::names::{each, listed};
-use crate::raft::ReplicaId;
 use crate::story::grammar::{DataLoss, Group, Links, Loss, Selection};
 use crate::story::script::Script;
 

@@ -1,8 +1,8 @@
 //! Puts the replicas of a story's line into words: `B C` becomes “B and C”, and `all` becomes “every replica”.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text, sentence};
 
-use crate::raft::ReplicaId;
 use crate::story::grammar::{Group, Selection};
 use crate::story::script::Script;
 

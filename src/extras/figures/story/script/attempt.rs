@@ -6,11 +6,11 @@
 //! 2. the *spares*, which may join later, from `spares: D`;
 //! 3. all other lines, such as `no-op: yes` and `A wins`.
 
+use raftarium_raft::flaw::Flaw;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::scenario::RuleName;
 
 use super::{FIRST_LINE, Line, Script, syntax_error};
-use crate::flaw::Flaw;
-use crate::sim::scenario::RuleName;
 use crate::story::StoryError;
 use crate::story::grammar::{Delivery, Statement, statement};
 use crate::story::manner::Manner;

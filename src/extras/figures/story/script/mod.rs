@@ -15,8 +15,9 @@ mod recognition;
 mod settings;
 mod table;
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
-
+use raftarium_sim::scenario::RuleName;
 pub use recognition::is_story;
 pub(super) use settings::rule_names;
 
@@ -26,9 +27,7 @@ use super::lines::normalised;
 use super::manner::Manner;
 use super::performance::StoryError;
 use super::tokens::in_half_width;
-use crate::figure::Table;
-use crate::raft::ReplicaId;
-use crate::sim::scenario::RuleName;
+use crate::tables::Table;
 
 /// The greatest length of a story's text.
 pub const TEXT_BYTES_MAX: usize = 1024 * 1024;

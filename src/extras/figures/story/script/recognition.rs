@@ -5,11 +5,11 @@
 //! `Manner::Extended` also for those that may be a replica's name.
 
 use super::Script;
-use crate::figure::Table;
 use crate::story::lines::normalised;
 use crate::story::manner::Manner;
 use crate::story::sections::has_story_lines;
 use crate::story::tokens::in_half_width;
+use crate::tables::Table;
 
 /// True if the text is a story, and false if it is only a table of logs, such as `A: 1 1`.
 pub fn is_story(text: &str) -> bool {

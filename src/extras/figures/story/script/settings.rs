@@ -6,12 +6,12 @@
 //! | switches | `no-op: yes`, `pre-vote: on`, `check-quorum: no` |
 //! | changed rules of Raft | `bug: votes-twice at B C` |
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::variant::Variant;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::scenario::RuleName;
 
 use super::{Rule, Script};
-use crate::flaw::Flaw;
-use crate::raft::variant::Variant;
-use crate::sim::scenario::RuleName;
 use crate::story::StoryDoubt;
 use crate::story::grammar::{Group, Statement, replica};
 use crate::story::manner::Setting;

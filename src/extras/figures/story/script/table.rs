@@ -1,4 +1,4 @@
-//! Reads the table of logs with which a story may open. `crate::figure` parses it, and this module fits it to the names.
+//! Reads the table of logs with which a story may open. `crate::tables` parses it, and this module fits it to the names.
 //!
 //! ```text
 //! replicas: A B C               A: 1
@@ -11,9 +11,9 @@
 use raftarium_sentence::sentence;
 
 use super::{Script, syntax_error};
-use crate::figure::{Reading, Row};
 use crate::story::tokens::quote;
 use crate::story::{StoryDoubt, StoryError};
+use crate::tables::{Reading, Row};
 
 const FIRST_INDEX_MAX: usize = 1_000;
 

@@ -12,10 +12,10 @@ use raftarium_sentence::sentence;
 
 use super::terms::write_move;
 use super::writer::StoryWriter;
-use crate::figure::RunRequest;
-use crate::figure::moves::Move;
 use crate::story::manner::setting;
 use crate::story::tokens::quote;
+use crate::tables::RunRequest;
+use crate::tables::moves::Move;
 
 /// Writes the table and the events after it. The writer must already be in the table's state.
 pub(super) fn write(writer: &mut StoryWriter, request: RunRequest, moves: &[Move]) {

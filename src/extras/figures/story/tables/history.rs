@@ -17,7 +17,7 @@ use raftarium_sentence::sentence;
 
 use super::terms::write_move;
 use super::writer::StoryWriter;
-use crate::figure::moves::Move;
+use crate::tables::moves::Move;
 
 /// Writes the run from empty logs to the table, which ends in `term`.
 pub(super) fn write(writer: &mut StoryWriter, moves: &[Move], term: u32) {

@@ -10,7 +10,7 @@
 //! a sends entry 1 to b
 //! ```
 //!
-//! `crate::figure` finds the events, as a list of moves, one for each term. This module only turns them into lines.
+//! `crate::tables` finds the events, as a list of moves, one for each term. This module only turns them into lines.
 
 mod future;
 mod history;
@@ -19,11 +19,11 @@ mod writer;
 
 use raftarium_sentence::Text;
 use serde::Serialize;
+use writer::StoryWriter;
 
 use super::grammar::is_keyword;
 use super::tokens::quote;
-use crate::figure::{RunError, RunRequest, Table};
-use writer::StoryWriter;
+use crate::tables::{RunError, RunRequest, Table};
 
 /// A line of a table's story.
 #[derive(Debug, Serialize)]

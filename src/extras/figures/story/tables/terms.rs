@@ -17,9 +17,9 @@ use std::ops::RangeInclusive;
 use raftarium_sentence::sentence;
 
 use super::writer::StoryWriter;
-use crate::figure::labels::entries;
-use crate::figure::moves::{Log, Move};
 use crate::story::tokens::quote;
+use crate::tables::labels::entries;
+use crate::tables::moves::{Log, Move};
 
 /// Writes the step, and updates the writer's logs.
 pub(super) fn write_move(writer: &mut StoryWriter, step: &Move) {

@@ -8,8 +8,8 @@
 use raftarium_sentence::Text;
 
 use super::{WrittenLine, written_name};
-use crate::figure::Table;
-use crate::figure::moves::Log;
+use crate::tables::Table;
+use crate::tables::moves::Log;
 
 /// The lines so far, and the state of the cluster after them.
 pub(super) struct StoryWriter<'a> {

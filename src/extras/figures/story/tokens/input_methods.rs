@@ -8,7 +8,7 @@
 //! | `》注意：` | `>注意：` | so does a caption's text |
 
 use super::{OTHER_QUOTES, QUOTES};
-use crate::figure::half_width;
+use crate::tables::half_width;
 
 /// Replaces the signs that an input method types by their ASCII forms, except in captions and quotation marks.
 pub(crate) fn in_half_width(text: &str) -> String {

@@ -10,11 +10,9 @@
 
 mod input_methods;
 
-use raftarium_sentence::{Text, sentence};
-
-use crate::text::printable::{is_printed, printed};
-
 pub(super) use input_methods::in_half_width;
+use raftarium_sentence::{Text, sentence};
+use raftarium_text::printable::{is_printed, printed};
 
 /// The greatest length of a name, a key or a value. Any key then fits into the store.
 const CHARACTERS_MAX: usize = 64;

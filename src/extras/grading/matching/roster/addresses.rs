@@ -1,7 +1,7 @@
 //! Finds email addresses in paths and lines. They are compared in full: `alee@uni.edu` is not `lee@uni.edu`.
 
 use super::{By, Roster, names};
-use crate::grading::entry::Entry;
+use crate::entry::Entry;
 
 /// The maximum length of the part before the `@` (RFC 5321, §4.5.3.1.1).
 const LOCAL_BYTES_MAX: usize = 64;

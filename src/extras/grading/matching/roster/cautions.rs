@@ -1,8 +1,8 @@
 //! Details with two readings, of which only one contradicts a match. The submission then counts, and is marked.
 
 use super::{By, Doubt, Match, Roster, names};
-use crate::grading::entry::{Caution, Entry, Origin};
-use crate::grading::number::{Number, is_year};
+use crate::entry::{Caution, Entry, Origin};
+use crate::number::{Number, is_year};
 
 impl Roster {
     /// Decides between the two readings of a path whose digits may be a student number or a date.

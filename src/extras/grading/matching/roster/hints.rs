@@ -1,9 +1,9 @@
 //! Finds the students whom a submission may concern. These hints go to the teacher, and never give points.
 
 use super::{By, Roster, group_key, names};
-use crate::grading::entry::Entry;
-use crate::grading::lines::SEPARATORS;
-use crate::grading::number::Number;
+use crate::entry::Entry;
+use crate::lines::SEPARATORS;
+use crate::number::Number;
 
 /// The maximum number of students that a question suggests.
 const LIKELY_MAX: usize = 4;
@@ -14,7 +14,7 @@ const ROW_BYTES_MAX: usize = 1 << 13;
 
 impl Roster {
     /// Returns the students to whom a submission may belong, the likeliest first.
-    pub(in crate::grading::matching) fn likely(&self, entries: &[Entry]) -> Vec<usize> {
+    pub(in crate::matching) fn likely(&self, entries: &[Entry]) -> Vec<usize> {
         let entry = &entries[0];
         let mut scores = vec![0; self.students.len()];
         let mut add = |students: &[usize], score: usize| {
@@ -51,11 +51,7 @@ impl Roster {
     }
 
     /// Returns the students besides the sender whose full name or identifier is in a row, or at the start of a file.
-    pub(in crate::grading::matching) fn others_in(
-        &self,
-        entry: &Entry,
-        sender: usize,
-    ) -> Vec<usize> {
+    pub(in crate::matching) fn others_in(&self, entry: &Entry, sender: usize) -> Vec<usize> {
         let text = if entry.is_file() {
             &entry.excerpt
         } else {

@@ -12,10 +12,10 @@ mod mentions;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::mentions::Mention;
-use crate::grading::entry::{Caution, Detail, Entry, Origin};
-use crate::grading::files::without_extension;
-use crate::grading::names;
-use crate::grading::number::{Number, letters};
+use crate::entry::{Caution, Detail, Entry, Origin};
+use crate::files::without_extension;
+use crate::names;
+use crate::number::{Number, letters};
 
 /// The minimum number of students whose numbers must differ to show that a file has another kind of number.
 const OTHER_KIND_MIN: usize = 3;
@@ -36,7 +36,7 @@ enum By {
 
 /// The reason why a submission belongs to no student for certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::grading) enum Doubt {
+pub(crate) enum Doubt {
     Unknown,
     SimilarName,
     Namesakes,

@@ -69,15 +69,15 @@ fn what_is_no_run_is_refused_in_words() {
     for (text, said) in [
         (" \n", "is empty"),
         (
-            include_str!("../../../../README.md"),
+            include_str!("../../../../../README.md"),
             "some: no run was recognised",
         ),
         (
-            include_str!("../../../../examples/replica.py"),
+            include_str!("../../../../../examples/replica.py"),
             "no run was recognised",
         ),
         (
-            include_str!("../../../../tests/worlds/lessons/majority.json"),
+            include_str!("../../../../../tests/worlds/lessons/majority.json"),
             "no run was recognised",
         ),
         ("PK\x03\x04", "unpack it first"),

@@ -1,12 +1,13 @@
 //! Episodes that turn a lost vote, a lost session or a miscounted change into harm. The checkers notice the mistake
 //! itself, so only a future that goes on past a violation needs these episodes.
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::scenario::StoryEvent;
+use raftarium_sim::view::{Endpoint, MessageKind};
+
 use super::Draw;
-use crate::raft::ReplicaId;
-use crate::sim::World;
-use crate::sim::action::{Action, MessageId};
-use crate::sim::scenario::StoryEvent;
-use crate::sim::view::{Endpoint, MessageKind};
 
 impl Draw<'_, '_> {
     pub(super) fn go_beyond_a_violation(&mut self) {

@@ -7,15 +7,16 @@
 
 mod beyond;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::rng::Pcg32;
+use raftarium_sim::Goal;
+use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::scenario::{ReadMode, StoryEvent};
+use raftarium_sim::view::{ReplicaView, Status};
+
 use super::FaultKind;
 use super::future::{Future, Move, Present};
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::Goal;
-use crate::sim::action::{Action, Target, UnfinishedWrite};
-use crate::sim::scenario::{ReadMode, StoryEvent};
-use crate::sim::view::{ReplicaView, Status};
 
 pub(super) fn place(rng: &mut Pcg32, count: usize) -> usize {
     rng.below(u32::try_from(count).unwrap_or(u32::MAX)) as usize

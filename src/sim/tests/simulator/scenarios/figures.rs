@@ -1,5 +1,5 @@
 //! Tests the claims of the gallery's captions that no goal can state: votes, next indices, messages, stores and answers.
-//! The goals in the root crate's `src/lesson/scenarios` test the others.
+//! The goals in `src/runs/lesson/scenarios` test the others.
 
 use raftarium_raft::kv::Answer;
 use raftarium_raft::{LogIndex, ReplicaId, Term};

@@ -1,7 +1,7 @@
 //! Each named test fails for a bug that breaks its claim, and gets no tick if the judge could not have seen that bug.
 
-use raftarium::judge::stages::Stage;
-use raftarium::judge::stages::named::lab;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::lab;
 
 use super::{Lab, Layout, items, result, run};
 

@@ -1,4 +1,4 @@
-/** Runs `src/adapters` in Node, from the wasm module that lies beside this script. */
+/** Runs `src/extras/figures/adapters` in Node, from the wasm module that lies beside this script. */
 import { readFileSync } from "node:fs";
 import { answerPlugin, initSync, runCommand } from "../../../../pkg/notes.js";
 import { HOST, withSlashes } from "./host.js";
@@ -11,7 +11,7 @@ export function runNotes(words: string[]): number {
   return runCommand(HOST, words.map(withSlashes));
 }
 
-/** Sends a request to `src/adapters/markdown_it.rs`, and returns the result. Warnings are printed, and errors thrown. */
+/** Sends a request to `src/extras/figures/adapters/markdown_it.rs`, and returns the result. Warnings are printed, and errors thrown. */
 export function ask(request: object): string | undefined {
   load();
   const { result, findings, hasErrors } = JSON.parse(answerPlugin(HOST, JSON.stringify(request)));

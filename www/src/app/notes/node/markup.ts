@@ -1,6 +1,6 @@
 /** Wraps a figure for its page. The *assets* are the style and the script that all figures of a page share. */
-import style from "../../../../../src/adapters/figure.css?raw";
-import stepper from "../../../../../src/adapters/stepper.js?raw";
+import style from "../../../../../src/extras/figures/adapters/figure.css?raw";
+import stepper from "../../../../../src/extras/figures/adapters/stepper.js?raw";
 import type { Token } from "./tokens.js";
 
 export function withAssets(figure: string): string {

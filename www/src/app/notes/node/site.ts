@@ -52,7 +52,7 @@ export function siteLanguage({ localeIndex = "root" }: Page): string | undefined
   return site?.locales?.[localeIndex]?.lang ?? site?.lang;
 }
 
-/** Describes a VitePress site for `PublishedSite` in `src/adapters/live/script.rs`. */
+/** Describes a VitePress site for `PublishedSite` in `src/extras/figures/adapters/live/script.rs`. */
 export function publishedSite(): object | undefined {
   const config = vitePress();
   const folder = config?.vite?.publicDir ?? "public";

@@ -1,6 +1,6 @@
 /**
  * Recovers the text that an author wrote inside the tag, from the HTML that a site generator made of it.
- * `src/adapters/pages/html_text.rs` does the same. Both are tested with `tests/commands_and_files/notes/html.json`.
+ * `src/extras/figures/adapters/pages/html_text.rs` does the same. Both are tested with `tests/commands_and_files/notes/html.json`.
  */
 
 const HEADINGS = "h1, h2, h3, h4, h5, h6";

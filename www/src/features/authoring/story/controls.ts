@@ -1,5 +1,5 @@
 /**
- * Makes a story's buttons and questions work, in both `<raft-story>` and built notes. `src/notes/controls.rs` writes
+ * Makes a story's buttons and questions work, in both `<raft-story>` and built notes. `src/extras/figures/blocks/controls.rs` writes
  * their markup with all its words, and `controls.css.ts` has their style.
  */
 import type { Guess } from "./guesses.js";

@@ -2,7 +2,7 @@
  * Shows a story's step at one moment of its animation, and the details of the messages at which the reader points.
  *
  * A *column* is one exchange of messages, and a long step wraps into several *bands* of columns.
- * `src/story/painter/screen.rs` describes the markup, and `stepper.css.ts` has its style.
+ * `src/extras/figures/story/painter/screen.rs` describes the markup, and `stepper.css.ts` has its style.
  */
 
 /** A column is drawn in this share of its time, and then the logs change. */

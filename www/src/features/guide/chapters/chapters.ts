@@ -1,8 +1,8 @@
-/** The ten lessons and the exam, from `src/lesson/course`. They are large, so they are loaded on demand. */
+/** The ten lessons and the exam, from `src/runs/lesson/chapters`. They are large, so they are loaded on demand. */
 import { type Chapter, EXAM } from "./course.js";
 import { type Theme, themesOf } from "./outline.js";
 
-const files = import.meta.glob<Chapter>("../../../../../src/lesson/course/*.json", {
+const files = import.meta.glob<Chapter>("../../../../../src/runs/lesson/chapters/*.json", {
   eager: true,
   import: "default",
 });

@@ -2,7 +2,7 @@
 import type { Goal } from "../../../../pkg/raftarium.js";
 import type { CoursePage, Place, Topic } from "../guide-state.js";
 
-/** A file of `src/lesson/course`: a lesson, or the exam. */
+/** A file of `src/runs/lesson/chapters`: a lesson, or the exam. */
 export interface Chapter {
   readonly title: string;
   /** The subject, in a few words. */

@@ -1,5 +1,5 @@
 /** Leads a learner through the lessons: opens their parts and pages, and records the progress. */
-import firstLesson from "../../../../../src/lesson/course/01.json" with { type: "json" };
+import firstLesson from "../../../../../src/runs/lesson/chapters/01.json" with { type: "json" };
 import { readLesson } from "../../../../pkg/raftarium.js";
 import { enterCore } from "../../../base/wasm/load.js";
 import type { Controller } from "../../../model/core/controller.js";

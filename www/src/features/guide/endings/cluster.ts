@@ -14,7 +14,7 @@ import { drawCutOneWay } from "../../../picture/paint/world/links.js";
 import { islandsOf } from "../../../picture/paint/world/partitions.js";
 import { drawReplicas } from "../../../picture/paint/world/replicas.js";
 import { elbowTrack } from "../../../picture/paint/world/tracks.js";
-import type { Cause } from "../course/course.js";
+import type { Cause } from "../chapters/course.js";
 import type { Ending, ShownEntry } from "./ending.js";
 
 /** Heights in the cluster's area, as shares of it. */

@@ -9,7 +9,7 @@ import { sceneNow } from "../../../model/describe/simulated.js";
 import { type Cell, cellOf } from "../../../picture/paint/logs/cells.js";
 import type { Harm } from "../../../picture/scene/harm.js";
 import type { Replica, Scene } from "../../../picture/scene/scene.js";
-import type { Cause, Chapter, Endings } from "../course/course.js";
+import type { Cause, Chapter, Endings } from "../chapters/course.js";
 
 export interface Ending {
   readonly isOn: boolean;

@@ -12,7 +12,7 @@ import { readTheme } from "../../../picture/canvas/palette.js";
 import { sizeCanvas } from "../../../picture/canvas/pixels.js";
 import type { Size } from "../../../picture/paint/layout.js";
 import type { GuidedController } from "../controller.js";
-import type { Endings } from "../course/course.js";
+import type { Endings } from "../chapters/course.js";
 import { SliderPictures } from "../slider-pictures.js";
 import { type Ending, endingsAt, endUsOf } from "./ending.js";
 import { drawPanel, panelText } from "./panel.js";

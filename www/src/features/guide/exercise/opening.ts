@@ -7,7 +7,7 @@ import { goOn, inCopy } from "../../../model/core/world/copies.js";
 
 /** The time at which a story's cluster becomes an ordinary one: `Rules::LIVE_US`. */
 const LIVE_US = 2;
-/** The election timeout while `src/figure/live.rs` builds a table's logs, and its last actions. */
+/** The election timeout while `src/extras/figures/tables/live.rs` builds a table's logs, and its last actions. */
 const TABLE_TIMEOUT_TICKS = 10_000;
 const TABLE_ENDING = ["set_network", "set_client_network", "set_workload", "heal_all"];
 

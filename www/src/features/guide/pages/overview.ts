@@ -4,9 +4,9 @@ import guideWords from "../../../../../src/text/en/guide.json" with { type: "jso
 import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { counted, say, translated } from "../../../base/text/say.js";
 import { styled } from "../../../cluster/ui/styled.js";
-import { ESSENTIALS, EXAM } from "../course/course.js";
-import { minutesOf, screenOf, stepsIn } from "../course/outline.js";
-import type { School } from "../course/school.js";
+import { ESSENTIALS, EXAM } from "../chapters/course.js";
+import { minutesOf, screenOf, stepsIn } from "../chapters/outline.js";
+import type { School } from "../chapters/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
 import { examStatus } from "./exam.js";
 import { picture, RULES_PICTURE } from "./pictures.js";

@@ -4,8 +4,8 @@ import guideWords from "../../../../../src/text/en/guide.json" with { type: "jso
 import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import { practiceTable } from "../../authoring/logs/practice.js";
-import { stepsIn } from "../course/outline.js";
-import type { School } from "../course/school.js";
+import { stepsIn } from "../chapters/outline.js";
+import type { School } from "../chapters/school.js";
 import { bigButton } from "../panel/big-button.js";
 import { head, lessonHead, practiceLabel } from "../panel/whereabouts.js";
 import { backRow, type Sheet } from "./sheet.js";

@@ -16,7 +16,7 @@ import { shared } from "../../../cluster/ui/styles/shared.css.js";
 import { lossyText } from "../../../model/core/file-text.js";
 import type { State } from "../../../model/core/state.js";
 import type { GuidedController } from "../controller.js";
-import { ALL_CHAPTERS } from "../course/loading.js";
+import { ALL_CHAPTERS } from "../chapters/loading.js";
 import type { CoursePage } from "../guide-state.js";
 import { columnStyles } from "../panel/column.css.js";
 import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "../panel/focus.js";

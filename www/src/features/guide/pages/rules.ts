@@ -6,8 +6,8 @@ import stageWords from "../../../../../src/text/en/stages.json" with { type: "js
 import { say, shown, translated } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
 import { addressOf, STAGE_AFTER_LESSON, titleOf } from "../../../base/text/stage-names.js";
-import { type Chapter, ESSENTIALS, EXAM } from "../course/course.js";
-import type { School } from "../course/school.js";
+import { type Chapter, ESSENTIALS, EXAM } from "../chapters/course.js";
+import type { School } from "../chapters/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
 import { head, lessonHead } from "../panel/whereabouts.js";
 import { picture } from "./pictures.js";

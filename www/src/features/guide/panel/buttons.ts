@@ -12,7 +12,7 @@ import {
   stepIcon,
 } from "../../../cluster/ui/icons.js";
 import type { GuidedController } from "../controller.js";
-import { EXAM } from "../course/course.js";
+import { EXAM } from "../chapters/course.js";
 import { exerciseButtons, numberForm } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState } from "../guide-state.js";

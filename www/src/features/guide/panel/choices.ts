@@ -5,7 +5,7 @@
 import { html, nothing } from "lit";
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { lettersIn } from "../../../picture/canvas/lines.js";
-import { EXAM } from "../course/course.js";
+import { EXAM } from "../chapters/course.js";
 import type { Guide } from "../guide.js";
 import type { GuideState, Question } from "../guide-state.js";
 import { lessonText, questionOf } from "../state.js";

@@ -6,7 +6,7 @@ import { flawTitle, ruleText } from "../../../base/text/flaws.js";
 import { say } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
 import type { GuidedController } from "../controller.js";
-import { EXAM } from "../course/course.js";
+import { EXAM } from "../chapters/course.js";
 import type { GuideState } from "../guide-state.js";
 
 export function flawNote(

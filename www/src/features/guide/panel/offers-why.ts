@@ -3,7 +3,7 @@
  * that is broken.
  */
 
-import { EXAM } from "../course/course.js";
+import { EXAM } from "../chapters/course.js";
 import type { GuideState } from "../guide-state.js";
 
 /**

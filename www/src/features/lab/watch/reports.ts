@@ -1,4 +1,4 @@
-/** The reports of the observers in `src/lab/watch`, where each field is documented. */
+/** The reports of the observers in `src/extras/instruments/watch`, where each field is documented. */
 import type { Counters, Text } from "../../../../pkg/raftarium.js";
 import type { Run } from "../../report/run.js";
 

@@ -1,5 +1,5 @@
 /**
- * The description of one run, and its result. `src/judge/engine/manual` explains the fields.
+ * The description of one run, and its result. `src/extras/judge/engine/manual` explains the fields.
  * Browsers store plans, so their fields never change.
  */
 

@@ -33,7 +33,7 @@ export function faultsIn(saved: unknown): Settings["faults"] {
 
 /**
  * Statistics about a passing run, from which the findings are computed. Only the field that the
- * page reads is declared here. See `src/judge/data/evidence.rs` for the rest.
+ * page reads is declared here. See `src/extras/judge/data/evidence.rs` for the rest.
  */
 export interface Evidence {
   readonly counts: { readonly uses_services: boolean };

@@ -15,19 +15,19 @@ mod row;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use raftarium::course::FileRuns;
-use raftarium::judge::Run;
-use raftarium::judge::failure::{Cause, Doubt};
-
-use super::commands;
-use super::ending::Finished;
-use crate::cli::CliError;
-use crate::cli::judge::failing::Failing;
-use crate::cli::judge::options::Options;
-use crate::cli::judge::program::quoted;
+use raftarium_course::FileRuns;
+use raftarium_judge::Run;
+use raftarium_judge::failure::{Cause, Doubt};
 use repetitions::Repetitions;
 use report::{Report, Severity};
 use row::SeedNotes;
+
+use super::commands;
+use super::ending::Finished;
+use crate::CliError;
+use crate::programs::judge::failing::Failing;
+use crate::programs::judge::options::Options;
+use crate::programs::judge::program::quoted;
 
 const UNREPEATABLE: &str = "the seed did not repeat, so the replica depends on something outside virtual time. Judge it without --lock-step";
 const GO_JSON: &str =
@@ -164,7 +164,7 @@ fn note_go_json(run: &mut Run, options: &Options) {
 #[cfg(test)]
 mod tests {
     use clap::{Args, Command, FromArgMatches};
-    use raftarium::judge::failure::Failure;
+    use raftarium_judge::failure::Failure;
 
     use super::*;
 

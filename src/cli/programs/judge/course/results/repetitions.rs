@@ -3,10 +3,10 @@
 //! Each seed is run twice in a row, and the two runs are compared. The user sees one comparison for each test file.
 //! If seeds 1 and 3 repeat and seed 2 does not, that is the comparison of seed 2.
 
-use raftarium::judge::Run;
-use raftarium::judge::compare::first_difference;
+use raftarium_judge::Run;
+use raftarium_judge::compare::first_difference;
 
-use crate::cli::judge::summary::Twice;
+use crate::programs::judge::summary::Twice;
 
 /// The comparisons of one test file.
 #[derive(Default)]

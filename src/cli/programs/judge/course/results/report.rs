@@ -9,11 +9,11 @@
 
 use std::path::PathBuf;
 
-use raftarium::judge::Run;
+use raftarium_judge::Run;
 
-use crate::cli::CliError;
-use crate::cli::judge::options::Options;
-use crate::cli::judge::report;
+use crate::CliError;
+use crate::programs::judge::options::Options;
+use crate::programs::judge::report;
 
 /// The report of one test file.
 pub(crate) struct Report {

@@ -3,7 +3,7 @@
 //! A row has a column “passed”, a cell for each measured number, and remarks that are printed below it. If seed 1
 //! passes, seed 2 is undecided, and seeds 3 and 4 fail, the column “passed” says “1 of 4”.
 
-use raftarium::course::{Row, Standing};
+use raftarium_course::{Row, Standing};
 
 use super::FileResults;
 

@@ -18,17 +18,16 @@ mod wording;
 use std::mem::take;
 
 use raftarium_sentence::{ToText, sentence};
+use raftarium_sim::action::Action;
+use raftarium_sim::view::{BodyView, ClientBodyView, Endpoint, MessageView};
+pub(super) use reads::check_read;
+pub(super) use waiting::waiting_requests;
+use wording::describe_answer;
 
 use super::messages::sender;
 use super::state::{Explanation, RequestState, number_of};
 use super::{Director, Outcome};
-use crate::sim::action::Action;
-use crate::sim::view::{BodyView, ClientBodyView, Endpoint, MessageView};
 use crate::story::{MessageFate, Origin};
-use wording::describe_answer;
-
-pub(super) use reads::check_read;
-pub(super) use waiting::waiting_requests;
 
 /// Lets the replies to clients travel, each as an event of its own.
 pub(super) fn answer_clients(director: &mut Director) -> Outcome {

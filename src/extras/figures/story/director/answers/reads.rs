@@ -3,11 +3,11 @@
 //! The reason always describes what has become of the read, whether the claim holds or not. If A has answered with 2,
 //! both claims above are false, with the reason: A answers “get x” with 2.
 
+use raftarium_raft::kv::Answer;
 use raftarium_sentence::sentence;
 
 use super::waiting::why_waiting;
 use super::wording::describe_answer;
-use crate::kv::Answer;
 use crate::story::director::Director;
 use crate::story::director::finding::Finding;
 use crate::story::director::state::RequestState;

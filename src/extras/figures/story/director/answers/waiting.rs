@@ -5,9 +5,9 @@
 //! A get waits for two things (paper §8). The leader must have committed an entry of its own term. Then a round of
 //! heartbeats must confirm that it still leads.
 
+use raftarium_raft::flaw::Flaw;
 use raftarium_sentence::{Text, sentence};
 
-use crate::flaw::Flaw;
 use crate::story::director::Director;
 use crate::story::director::state::{Cluster, StoryRequest};
 

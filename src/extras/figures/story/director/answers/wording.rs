@@ -6,9 +6,9 @@
 //! | to a get | 1 | A answers “get x” with 1. |
 //! | a refusal | not leader | B turns “x=1” away, and tells the client that A leads. |
 
+use raftarium_raft::kv::Answer;
 use raftarium_sentence::{Text, ToText, sentence};
 
-use crate::kv::Answer;
 use crate::story::director::state::{Explanation, StoryRequest};
 use crate::story::director::{Director, leadership};
 

@@ -6,9 +6,9 @@
 //!
 //! The result is a [`Finding`]: a yes or no, with a reason for the reader.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
 
-use crate::raft::ReplicaId;
 use crate::story::Seat;
 use crate::story::director::finding::Finding;
 use crate::story::director::state::Cluster;

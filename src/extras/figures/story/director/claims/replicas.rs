@@ -3,10 +3,10 @@
 //! The result is a [`Finding`]: a yes or no, with a reason. The reason states the truth, whatever was claimed. If B is
 //! a follower, `B leads` and `B is a follower` both get the reason “B is a follower in term 2.”
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::RoleKind;
 
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::director::Director;
 use crate::story::director::finding::Finding;
 use crate::story::director::state::Cluster;

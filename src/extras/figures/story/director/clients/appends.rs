@@ -8,18 +8,18 @@
 //! | `A appends "add"` | a get that goes through the log, and so changes no store | add |
 //! | `A appends 2 entries` | two such gets | none |
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::ReadMode;
 
 use super::add_client;
-use crate::figure::assignment;
-use crate::figure::labels::entries;
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::ReadMode;
 use crate::story::MessageFate;
 use crate::story::director::state::{RequestState, StoryRequest, Visible};
 use crate::story::director::{Director, Outcome};
+use crate::tables::assignment;
+use crate::tables::labels::entries;
 
 /// Makes a leader append `count` entries, each with this command.
 pub(crate) fn append(

@@ -8,17 +8,17 @@
 //!
 //! A request's `number` is its position in `requests.all`.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use raftarium_sentence::{Text, ToText, sentence};
+use raftarium_sim::action::Action;
+use raftarium_sim::view::MessageView;
 
-use crate::figure::labels::entries;
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::view::MessageView;
 use crate::story::MessageFate;
 use crate::story::director::messages::receiver;
 use crate::story::director::state::{Cluster, client_of};
 use crate::story::director::{Director, Outcome};
+use crate::tables::labels::entries;
 
 /// Draws a client's message as an arrow with this title, and delivers it.
 pub(super) fn deliver_request(

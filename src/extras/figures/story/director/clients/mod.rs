@@ -10,20 +10,19 @@ mod appends;
 mod arrival;
 mod retries;
 
+pub(super) use appends::append;
+use arrival::deliver_request;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::ReadMode;
+use raftarium_sim::view::MessageView;
+pub(super) use retries::retry;
 
 use super::state::{REQUESTS_MAX, RequestState, StoryRequest, client_of, command_label};
 use super::{Director, Outcome};
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::ReadMode;
-use crate::sim::view::MessageView;
 use crate::story::MessageFate;
-use arrival::deliver_request;
-
-pub(super) use appends::append;
-pub(super) use retries::retry;
 
 /// Performs `put` and `get` at the replica `at`. `reply` says whether the answer will arrive or be lost.
 pub(super) fn request(

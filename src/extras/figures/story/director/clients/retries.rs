@@ -3,13 +3,13 @@
 //! The same simulated client sends the retry, so that the replicas can recognise it as a repetition (paper §8). Each
 //! request has a client of its own, whose ID follows from the request's `number`, its position in `requests.all`.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::view::MessageView;
 
 use super::arrival::deliver_request;
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::view::MessageView;
 use crate::story::MessageFate;
 use crate::story::director::messages::receiver;
 use crate::story::director::state::{RequestState, StoryRequest, client_of};

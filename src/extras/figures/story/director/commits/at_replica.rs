@@ -6,13 +6,13 @@
 //! 1. [`why_not_stored`]: “x=1 is entry 1 of B.”
 //! 2. [`why_unapplied`]: “B does not know that entry 1 is committed.”
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::committed::story_has_bug;
 use super::logs;
 use super::uncommitted::{why_leader_waits, why_uncommitted};
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
 use crate::story::director::Director;
 use crate::story::director::finding::Finding;
 use crate::story::director::state::command_label;

@@ -3,10 +3,10 @@
 //! Unlike a replica's real log, the shown one keeps the entries that a snapshot has replaced. So it always begins at
 //! index 1, and a claim about entry 2 can be explained even after a snapshot up to entry 5.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Text, ToText};
 
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
 use crate::story::StoryEntry;
 use crate::story::director::{Director, subjects};
 

@@ -14,17 +14,16 @@ mod committed;
 mod logs;
 mod uncommitted;
 
+pub(super) use at_replica::{check_entry_at, check_store};
+use committed::how_committed;
+use raftarium_raft::kv::Operation;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::EntryView;
+use uncommitted::why_uncommitted;
 
 use super::Director;
 use super::finding::Finding;
 use super::state::command_label;
-use crate::kv::Operation;
-use crate::sim::view::EntryView;
-use committed::how_committed;
-use uncommitted::why_uncommitted;
-
-pub(super) use at_replica::{check_entry_at, check_store};
 
 /// Checks that some leader has committed an entry at this index.
 pub(super) fn check_entry(director: &Director, index: u64) -> Finding {

@@ -9,11 +9,11 @@
 //!
 //! The first case that applies is the only reason given.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
 use raftarium_sentence::{Text, sentence};
 
 use super::logs;
-use crate::flaw::Flaw;
-use crate::raft::ReplicaId;
 use crate::story::StoryEntry;
 use crate::story::director::Director;
 use crate::story::director::state::Cluster;

@@ -9,12 +9,12 @@
 //! Each function looks at the line's events, which list the messages and the changes of replicas that the picture
 //! shows. It returns the warning, or `None` if all is well.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::{MessageKind, RoleKind};
 
 use super::wrong_messages;
 use super::wrong_messages::has_message;
-use crate::raft::ReplicaId;
-use crate::sim::view::{MessageKind, RoleKind};
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Named};
 use crate::story::grammar::{Repeat, Statement};

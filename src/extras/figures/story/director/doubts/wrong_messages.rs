@@ -5,8 +5,8 @@
 //! follower lacks.”
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::MessageKind;
 
-use crate::sim::view::MessageKind;
 use crate::story::grammar::{Payload, Round, Statement};
 use crate::story::script::Line;
 use crate::story::{MessageFate, PerformedEvent};

@@ -10,12 +10,12 @@ mod ongoing;
 mod starting;
 
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::RoleKind;
 
 use super::asking::ask;
 use super::receivers::{Audience, receivers};
 use super::state::Cluster;
 use super::{Director, Named, Outcome};
-use crate::sim::view::RoleKind;
 use crate::story::MessageFate;
 use crate::story::grammar::{Delivery, Election};
 

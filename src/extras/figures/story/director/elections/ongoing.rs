@@ -11,8 +11,9 @@
 
 use std::cmp::Ordering;
 
+use raftarium_raft::ReplicaId;
+
 use super::Election;
-use crate::raft::ReplicaId;
 use crate::story::director::Director;
 use crate::story::director::state::Cluster;
 

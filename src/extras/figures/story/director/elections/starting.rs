@@ -6,12 +6,12 @@
 //! - With pre-vote, a timeout raises no term, and C can only try for the term after its own. So C must first get to
 //!   term 1: it asks B for a pre-vote, and learns that term from B's refusal. Then it times out again.
 
+use raftarium_raft::ReplicaId;
+
 use super::{Election, ongoing};
-use crate::raft::ReplicaId;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Named, Outcome, asking, timeouts};
-use crate::story::grammar::Delivery;
-use crate::story::grammar::Repeat;
+use crate::story::grammar::{Delivery, Repeat};
 
 /// Lets the candidate time out, so that it has requests for the voters.
 pub(super) fn start(director: &mut Director, election: &Election, voters: &[ReplicaId]) -> Outcome {

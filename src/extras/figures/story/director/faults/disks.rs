@@ -3,12 +3,12 @@
 //! Raft assumes that this never happens, so an author uses it to show why. After `B loses its vote` and a restart, B
 //! can vote for a second candidate in the same term, which may then have two leaders.
 
+use raftarium_raft::ReplicaId;
 use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_sentence::{Text, ToText, sentence};
+use raftarium_sim::action::Action;
 
 use super::crash;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
 use crate::story::director::state::{Cluster, LostVote, Visible};
 use crate::story::director::{Director, Named, Outcome};
 use crate::story::grammar::Loss;

@@ -8,10 +8,10 @@
 //!
 //! Each cut is applied to the simulator, and is also kept in `cluster.cuts` for the picture.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
 
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Named, Outcome};
 use crate::story::grammar::Links;

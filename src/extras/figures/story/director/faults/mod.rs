@@ -10,14 +10,13 @@ mod disks;
 mod links;
 mod splits;
 
-use raftarium_sentence::sentence;
-
-use super::{Director, Named, Outcome, clients};
-use crate::sim::action::Action;
-
 pub(super) use disks::lose;
 pub(super) use links::change_links;
+use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
 pub(super) use splits::{heal, split};
+
+use super::{Director, Named, Outcome, clients};
 
 /// Crashes replicas, and abandons their vote requests and waiting clients. Fails if a named one has already crashed.
 pub(super) fn crash(director: &mut Director, replicas: Named) -> Outcome {

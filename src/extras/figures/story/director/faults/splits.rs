@@ -10,9 +10,9 @@
 //! Each fault is applied to the simulator, and is also kept in `cluster.sides` or `cluster.cuts` for the picture.
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::action::Action;
 
 use super::links::cut_link;
-use crate::sim::action::Action;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Outcome};
 use crate::story::grammar::Group;

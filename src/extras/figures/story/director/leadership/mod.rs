@@ -7,13 +7,12 @@
 
 mod trust;
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
+pub(super) use trust::{end_trust, shown_leader};
 
 use super::state::Visible;
 use super::{Director, Outcome};
-use crate::raft::ReplicaId;
-
-pub(super) use trust::{end_trust, shown_leader};
 
 /// A leader's first check of its quorum may pass on replies from earlier lines, so a second one may be needed.
 const QUORUM_CHECKS_MAX: usize = 2;

@@ -13,11 +13,11 @@
 //!
 //! So C's clock is advanced by an election timeout before B's request arrives.
 
+use raftarium_raft::{Body, ReplicaId, VotePurpose};
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::view::{MessageView, RoleKind};
 
-use crate::raft::{Body, ReplicaId, VotePurpose};
-use crate::sim::action::Action;
-use crate::sim::view::{MessageView, RoleKind};
 use crate::story::director::messages::{receiver, sender};
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Outcome};

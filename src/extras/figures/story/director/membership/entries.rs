@@ -8,9 +8,9 @@
 //! | is joint (paper §6) | `old,new` |
 //! | follows a joint one | `new` |
 
+use raftarium_raft::{LogIndex, Membership, Position, ReplicaId};
 use raftarium_sentence::{Text, ToText, sentence};
 
-use crate::raft::{LogIndex, Membership, Position, ReplicaId};
 use crate::story::Seat;
 use crate::story::director::Director;
 use crate::story::director::state::Cluster;

@@ -8,10 +8,10 @@
 //!
 //! A [`Seat`] is a replica's place in a configuration: voter, learner or outside.
 
+use raftarium_raft::{Membership, ReplicaId};
 use raftarium_sentence::{Text, sentence};
 
 use super::awaited_learners;
-use crate::raft::{Membership, ReplicaId};
 use crate::story::Seat;
 use crate::story::director::Director;
 use crate::story::grammar::{Change, Selection};

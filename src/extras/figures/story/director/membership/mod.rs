@@ -11,17 +11,16 @@ mod entries;
 mod mistakes;
 mod target;
 
+pub(super) use entries::describe_configuration;
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+pub(super) use target::target_of;
 
 use super::state::{Cluster, Visible};
 use super::{Director, Outcome};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
 use crate::story::grammar::{Change, Group};
 use crate::story::retelling;
-
-pub(super) use entries::describe_configuration;
-pub(super) use target::target_of;
 
 /// Lets a leader begin a change. Later lines must send its entries.
 pub(super) fn change_membership(director: &mut Director, change: &Change) -> Outcome {

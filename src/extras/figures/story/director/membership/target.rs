@@ -4,9 +4,9 @@
 //! replicas a new seat. `A adds D and removes C` has the clauses `([D], Voter)` and `([C], Outside)`. If the voters are
 //! A, B and C, its target has the voters A, B and D.
 
+use raftarium_raft::{ChangeDecision, Membership, ReplicaId};
 use raftarium_sentence::sentence;
 
-use crate::raft::{ChangeDecision, Membership, ReplicaId};
 use crate::story::Seat;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Named, Outcome};

@@ -10,9 +10,9 @@
 use std::mem::take;
 
 use raftarium_sentence::sentence;
+use raftarium_sim::view::MessageView;
 
 use super::{is_request, receiver, sender};
-use crate::sim::view::MessageView;
 use crate::story::MessageFate;
 use crate::story::director::{Director, Named, Outcome, labels, leadership, reactions};
 

@@ -17,11 +17,10 @@ mod pending;
 mod round_trip;
 mod vote_requests;
 
-use crate::raft::ReplicaId;
-use crate::sim::view::{Endpoint, MessageKind, MessageView};
-
 pub(super) use delayed::{deliver_delayed, deliver_replies};
 pub(super) use pending::{Handover, PendingMessages, drop_unused, take_new_messages};
+use raftarium_raft::ReplicaId;
+use raftarium_sim::view::{Endpoint, MessageKind, MessageView};
 pub(super) use round_trip::exchange;
 
 /// Returns the sender of a message that comes from a replica.

@@ -8,12 +8,13 @@
 
 use std::mem::take;
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::view::{Endpoint, MessageKind, MessageView};
+
 use super::delayed::DelayedMessages;
 use super::sender;
 use super::vote_requests::VoteRequests;
-use crate::raft::ReplicaId;
-use crate::sim::action::{Action, MessageId};
-use crate::sim::view::{Endpoint, MessageKind, MessageView};
 use crate::story::director::{Director, Outcome};
 
 /// The messages that have been sent, but not delivered.

@@ -10,9 +10,9 @@
 //! has written down, since the others would give the answer away.
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::MessageView;
 
 use super::{delayed, is_request, receiver, sender};
-use crate::sim::view::MessageView;
 use crate::story::director::{Director, Outcome, labels, reactions};
 use crate::story::grammar::Delivery;
 use crate::story::{MessageFate, Origin};

@@ -8,10 +8,11 @@
 //! A times out     # The new requests replace both old ones.
 //! ```
 
+use raftarium_raft::ReplicaId;
+use raftarium_sim::action::MessageId;
+use raftarium_sim::view::MessageView;
+
 use super::{is_vote_request, receiver, sender};
-use crate::raft::ReplicaId;
-use crate::sim::action::MessageId;
-use crate::sim::view::MessageView;
 
 /// The requests for votes and pre-votes that `asks` can deliver.
 #[derive(Default)]

@@ -13,21 +13,20 @@
 mod rules;
 mod scenario;
 
+use raftarium_raft::flaw::Flaw;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::World;
+use raftarium_sim::action::{Action, MessageId};
+use raftarium_sim::scenario::Rules;
+pub(super) use scenario::with_settings;
 
 use super::messages::PendingMessages;
 use super::state::{Ballots, Cluster, Ledger, REQUESTS_MAX, Requests, ShownState, Transcript};
 use super::{Director, Outcome, changes};
-use crate::figure::{RUN_FIRST_INDEX_MAX, RunRequest, STEPS_MAX, Table, words};
-use crate::flaw::Flaw;
-use crate::sim::World;
-use crate::sim::action::{Action, MessageId};
-use crate::sim::scenario::Rules;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
 use crate::story::{Bugs, PerformedStep, StoryError, StoryPerformance, of_table, retelling};
-
-pub(super) use scenario::with_settings;
+use crate::tables::{RUN_FIRST_INDEX_MAX, RunRequest, STEPS_MAX, Table, words};
 
 /// The simulator's seed. It is fixed, so that a story always plays in the same way.
 const SEED: u64 = 1;

@@ -4,11 +4,11 @@
 //! all replicas follow it. A changed rule is either a `Flaw`, which an action can switch on and off, or a `Variant`,
 //! which is built into the simulated world. The director adds a few variants of its own.
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::variant::Variant;
 use raftarium_sentence::sentence;
+use raftarium_sim::scenario::{RuleName, Rules};
 
-use crate::flaw::Flaw;
-use crate::raft::variant::Variant;
-use crate::sim::scenario::{RuleName, Rules};
 use crate::story::director::Director;
 use crate::story::grammar::Statement;
 use crate::story::script::{Rule, Script};

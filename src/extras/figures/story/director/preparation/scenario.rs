@@ -4,11 +4,12 @@
 //! reader may then take the cluster over, and time begins to pass. So the scenario also schedules actions for that
 //! moment, which restore the usual settings.
 
-use crate::sim::action::Action;
-use crate::sim::scenario::{
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::{
     DiskSettings, Latency, Protocol, ReadMode, Rules, Scenario, SnapshotSettings, TimedAction,
     Workload,
 };
+
 use crate::story::Bugs;
 use crate::story::grammar::Statement;
 use crate::story::script::Script;

@@ -7,11 +7,11 @@
 //!
 //! Each function is called just after a delivery. `before` is the receiver's state just before it.
 
+use raftarium_raft::{Body, Term};
 use raftarium_sentence::sentence;
+use raftarium_sim::view::{MessageKind, MessageView};
 
 use super::BeforeDelivery;
-use crate::raft::{Body, Term};
-use crate::sim::view::{MessageKind, MessageView};
 use crate::story::director::messages::{receiver, sender};
 use crate::story::director::state::{Cluster, Explanation};
 use crate::story::director::{Director, replication};

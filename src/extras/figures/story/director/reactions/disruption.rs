@@ -4,13 +4,13 @@
 //! correct replica ignores C as long as it hears from A. With the bug `heeds-removed`, it adopts C's term, and so gives
 //! up a leader that works. The picture shows that in red, as a harm.
 
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::{Body, ReplicaId, VotePurpose};
 use raftarium_sentence::sentence;
+use raftarium_sim::property::harm::HarmKind;
+use raftarium_sim::view::MessageView;
 
 use super::BeforeDelivery;
-use crate::flaw::Flaw;
-use crate::raft::{Body, ReplicaId, VotePurpose};
-use crate::sim::property::harm::HarmKind;
-use crate::sim::view::MessageView;
 use crate::story::director::Director;
 use crate::story::director::messages::{receiver, sender};
 use crate::story::director::state::Cluster;

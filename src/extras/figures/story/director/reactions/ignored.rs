@@ -5,12 +5,12 @@
 //!
 //! Each function is called just after a delivery. `before` is the receiver's state just before it.
 
+use raftarium_raft::Refusal;
+use raftarium_raft::variant::Variant;
 use raftarium_sentence::sentence;
+use raftarium_sim::view::{MessageKind, MessageView};
 
 use super::BeforeDelivery;
-use crate::raft::Refusal;
-use crate::raft::variant::Variant;
-use crate::sim::view::{MessageKind, MessageView};
 use crate::story::director::Director;
 use crate::story::director::messages::{is_request, receiver, sender};
 use crate::story::director::state::Cluster;

@@ -14,14 +14,14 @@ mod appends;
 mod disruption;
 mod ignored;
 
+use raftarium_raft::{Body, Position, ReplicaId};
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::view::{MessageView, RoleKind};
 
 use super::messages::{is_request, is_vote_request, receiver, sender};
 use super::state::Cluster;
 use super::{Director, Outcome, votes};
-use crate::raft::{Body, Position, ReplicaId};
-use crate::sim::action::Action;
-use crate::sim::view::{MessageView, RoleKind};
 
 /// The contents of a message and the state of its receiver, just before the delivery.
 struct BeforeDelivery {

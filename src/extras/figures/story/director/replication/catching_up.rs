@@ -6,11 +6,11 @@
 //! 1. B accepts A's message, and is done. C rejects it, so A lowers its `nextIndex` for C.
 //! 2. A sends entry 3, only to C, which accepts it.
 
+use raftarium_raft::{Progress, ReplicaId};
 use raftarium_sentence::sentence;
 
 use super::round::Sending;
 use super::{narration, needs_snapshot, round};
-use crate::raft::{Progress, ReplicaId};
 use crate::story::Origin;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Outcome};

@@ -12,18 +12,17 @@ mod narration;
 mod round;
 mod snapshots;
 
+pub(super) use narration::commit_index_when_sent;
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
+use round::Sending;
+pub(super) use snapshots::{needs_snapshot, take_snapshots};
 
 use super::receivers::{Audience, describe_no_receivers, receivers};
 use super::state::Cluster;
 use super::{Director, Named, Outcome};
-use crate::raft::ReplicaId;
 use crate::story::Origin;
 use crate::story::grammar::{Delivery, Group};
-use round::Sending;
-
-pub(super) use narration::commit_index_when_sent;
-pub(super) use snapshots::{needs_snapshot, take_snapshots};
 
 /// How much of its log a leader sends.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,14 +4,14 @@
 //! - after the last one, if it applies: “A does not commit entry 2 by counting its copies, because it is from the
 //!   older term 2.”
 
+use raftarium_raft::{Body, CommitDecision, ReplicaId};
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::MessageView;
 
-use crate::figure::labels::entries;
-use crate::raft::{Body, CommitDecision, ReplicaId};
-use crate::sim::view::MessageView;
 use crate::story::director::messages::receiver;
 use crate::story::director::{Director, Outcome};
 use crate::story::grammar::Group;
+use crate::tables::labels::entries;
 
 /// Followers that get the same contents, and so share a sentence.
 struct Batch {

@@ -7,13 +7,12 @@
 //!
 //! So `A sends entry 2 to B` sets that index to 2, ticks A's clock, and delivers only the message for B.
 
-use raftarium_raft::directed;
+use raftarium_raft::{LogIndex, ReplicaId, directed};
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Protocol;
+use raftarium_sim::view::MessageView;
 
 use super::narration;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
-use crate::sim::view::MessageView;
 use crate::story::Origin;
 use crate::story::director::messages::receiver;
 use crate::story::director::{Director, Outcome, answers, messages};

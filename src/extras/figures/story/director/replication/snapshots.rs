@@ -3,10 +3,10 @@
 //! A snapshot replaces the entries that its replica knows to be committed (paper §7). If A has five entries and the
 //! commit index 3, it keeps only entries 4 and 5. A follower that lacks entry 3 then needs the snapshot.
 
+use raftarium_raft::{Progress, ProgressState, ReplicaId};
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
 
-use crate::raft::{Progress, ProgressState, ReplicaId};
-use crate::sim::action::Action;
 use crate::story::director::state::Visible;
 use crate::story::director::{Director, Named, Outcome};
 

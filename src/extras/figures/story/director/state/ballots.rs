@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::raft::ReplicaId;
+use raftarium_raft::ReplicaId;
 
 /// The votes of a story.
 #[derive(Default)]

@@ -6,9 +6,10 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_raft::{LogIndex, Position, ReplicaId};
+use raftarium_sim::view::EntryView;
+
 use super::Cluster;
-use crate::raft::{LogIndex, Position, ReplicaId};
-use crate::sim::view::EntryView;
 
 /// The commits of a story.
 #[derive(Default)]

@@ -6,10 +6,10 @@
 //!
 //! The line `A appends 2 entries` also makes requests, one for each entry. They stay `Unseen`: no client is drawn.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{Answer, ClientId, Operation};
 use raftarium_sentence::{Text, sentence};
 
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::ReplicaId;
 use crate::story::MessageFate;
 
 /// The client of request 0. Lower IDs stay free for a reader who continues the story in the live simulator.

@@ -6,7 +6,8 @@
 //! The picture still draws the entries that a snapshot has replaced. The simulator has deleted them, so they are kept
 //! here.
 
-use crate::raft::{Position, ReplicaId};
+use raftarium_raft::{Position, ReplicaId};
+
 use crate::story::grammar::Statement;
 use crate::story::performance::ReplicaState;
 use crate::story::script::Script;

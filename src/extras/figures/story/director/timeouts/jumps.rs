@@ -7,12 +7,12 @@
 //!
 //! A then jumps to term 4. A jump is no behaviour of Raft, so the picture labels it, and the author gets a warning.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::sentence;
+use raftarium_sim::action::Action;
+use raftarium_sim::scenario::Protocol;
 
 use super::expire_timer;
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
 use crate::story::director::state::Visible;
 use crate::story::director::{Director, Outcome, votes};
 

@@ -12,16 +12,15 @@
 
 mod jumps;
 
+pub(super) use jumps::jump_under_pre_vote;
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::action::Action;
+use raftarium_sim::view::RoleKind;
 
 use super::state::{Cluster, Visible};
 use super::{Director, Named, Outcome, messages, votes};
-use crate::raft::ReplicaId;
-use crate::sim::action::Action;
-use crate::sim::view::RoleKind;
 use crate::story::grammar::Repeat;
-
-pub(super) use jumps::jump_under_pre_vote;
 
 /// Performs `times out`. `all` means the running voters.
 pub(super) fn time_out_each(director: &mut Director, named: Named, repeat: Repeat) -> Outcome {

@@ -7,13 +7,13 @@
 
 mod refusals;
 
+use raftarium_raft::{Decision, ReplicaId, VoteDecision};
 use raftarium_sentence::sentence;
+use raftarium_sim::property::harm::{HarmKind, HarmReport};
+use raftarium_sim::view::{MessageKind, MessageView};
 
 use super::Director;
 use super::messages::{is_vote_request, receiver, sender};
-use crate::raft::{Decision, ReplicaId, VoteDecision};
-use crate::sim::property::harm::{HarmKind, HarmReport};
-use crate::sim::view::{MessageKind, MessageView};
 
 /// Looks up the decision that the receiver has logged on a message. Returns `None` unless that is a vote request.
 pub(super) fn vote_decision(director: &Director, request: &MessageView) -> Option<VoteDecision> {

@@ -9,11 +9,11 @@
 //!
 //! In the sentences, `name` is the voter.
 
+use raftarium_raft::variant::Variant;
+use raftarium_raft::{Position, ReplicaId, VoteDecision};
 use raftarium_sentence::sentence;
+use raftarium_sim::view::MessageView;
 
-use crate::raft::variant::Variant;
-use crate::raft::{Position, ReplicaId, VoteDecision};
-use crate::sim::view::MessageView;
 use crate::story::director::messages::{receiver, sender};
 use crate::story::director::state::{Cluster, Explanation};
 

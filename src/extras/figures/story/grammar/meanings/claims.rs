@@ -3,7 +3,8 @@
 //! Each function gets the names and numbers that the parser has `found` in a line such as the one in its comment.
 //! In `B C have not voted in term 2`, `first_group()` is B and C, `number()` is 2, and `is_negated` is true.
 
-use crate::sim::view::RoleKind;
+use raftarium_sim::view::RoleKind;
+
 use crate::story::grammar::matches::Matches;
 use crate::story::grammar::{Claim, Statement};
 

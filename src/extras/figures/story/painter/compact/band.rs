@@ -9,6 +9,8 @@
 //!
 //! The captions run on in one paragraph, as in a journal, because a tile is too narrow for a sentence.
 
+use raftarium_runs::svg::share;
+
 use super::tile_layout::{MeasuredTile, row_top};
 use crate::story::painter::Painter;
 use crate::story::painter::content::legend::LegendKey;
@@ -18,7 +20,6 @@ use crate::story::painter::layout::grid::Grid;
 use crate::story::painter::layout::panel::PanelStack;
 use crate::story::painter::layout::{legend, names};
 use crate::story::painter::sheets::Panel;
-use crate::svg::share;
 
 /// The most that a tile grows in order to fill its band. Tiles that are further apart are hard to compare.
 const GROWTH_MAX: i32 = 48;

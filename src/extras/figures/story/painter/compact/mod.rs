@@ -24,6 +24,12 @@ mod tile;
 mod tile_layout;
 mod tile_shapes;
 
+use band::Band;
+use raftarium_runs::svg::log::{CellSizes, CellStyle};
+use raftarium_runs::svg::typeset::Font;
+use tile::Tile;
+use tile_layout::MeasuredTile;
+
 use super::Painter;
 use super::content::legend::{self, KeySample, Motion};
 use super::content::logs::TrackedLogs;
@@ -31,11 +37,6 @@ use super::content::outline::{FixedLabels, Outline};
 use super::layout::grid::Grid;
 use super::sheets::Panel;
 use super::sizes::{Sizes, StateSizes, TypeSize};
-use crate::svg::log::{CellSizes, CellStyle};
-use crate::svg::typeset::Font;
-use band::Band;
-use tile::Tile;
-use tile_layout::MeasuredTile;
 
 /// All text has the smallest size, because the figure is scaled to make that size legible.
 const TYPE: TypeSize = TypeSize {

@@ -12,9 +12,10 @@
 //! has room for. A *slot* is a cell's position in its row, from 0. A *mark* is the author's ring around cells or rows.
 //! An entry is *settled* if every replica had committed it before the step.
 
+use raftarium_runs::svg::log::CellStyle;
 use raftarium_sentence::sentence;
+use raftarium_sim::view::RoleKind;
 
-use crate::sim::view::RoleKind;
 use crate::story::painter::Painter;
 use crate::story::painter::content::logs::TrackedLogs;
 use crate::story::painter::content::marks::{MarkTarget, ShownMark};
@@ -24,7 +25,6 @@ use crate::story::painter::content::signs::Sign;
 use crate::story::painter::content::state::{self, StatePart};
 use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::content::voters;
-use crate::svg::log::CellStyle;
 
 pub(super) struct Tile {
     /// The label that connects the tile with its caption, such as `2.` or `(b)`. A lone tile may have none.

@@ -15,6 +15,8 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::{fitting, share, times};
+
 use super::tile::Tile;
 use super::{BOLD_TYPE, TYPE};
 use crate::story::painter::content::marks::{MarkTarget, Ring, ShownMark};
@@ -24,7 +26,6 @@ use crate::story::painter::drawing::{Point, Rect, point};
 use crate::story::painter::layout::paragraph;
 use crate::story::painter::layout::pointers::{self, MarkedRows};
 use crate::story::painter::sizes::Sizes;
-use crate::svg::{fitting, share, times};
 
 /// The room for the sign of a role.
 pub(super) const SIGN_WIDTH: i32 = 15;

@@ -17,11 +17,11 @@
 //! An author who wants to show a refusal or a heartbeat gives it a line of its own: `A sends to B, once`.
 
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::RoleKind;
 
 use super::brief::{self, BriefColumn};
 use super::notes::{LifelineNote, Tone};
 use super::{PictureSource, row_of};
-use crate::sim::view::RoleKind;
 use crate::story::{MessageFate, Origin, StoryMessage};
 
 /// Returns the columns of a step, with one for each series of refusals.

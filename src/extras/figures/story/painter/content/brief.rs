@@ -11,6 +11,9 @@
 //! | the word `follower` | the absence of another role |
 //! | the dot on a new entry, which needs a legend | the difference from the slide before |
 
+use raftarium_runs::svg::log::CellStyle;
+use raftarium_sim::view::{MessageKind, RoleKind};
+
 use super::column::{self, Column};
 use super::indexes::{self, Slot};
 use super::logs::TrackedLogs;
@@ -18,9 +21,7 @@ use super::notes::Tone;
 use super::row::LogCell;
 use super::state::{self, StateBlock, StatePart};
 use super::{PictureSource, replica, row_of};
-use crate::sim::view::{MessageKind, RoleKind};
 use crate::story::Seat;
-use crate::svg::log::CellStyle;
 
 /// A column that a slide shows.
 pub(crate) struct BriefColumn {

@@ -10,6 +10,8 @@
 //! Columns are numbered through the whole story. `source.timeline` has each column's exchange, and the cluster's state
 //! before and after it. An exchange may have no messages, as for a crash or a split.
 
+use raftarium_sim::view::RoleKind;
+
 use super::PictureSource;
 use super::arrows::{self, Arrow, ClientArrow};
 use super::heading::{self, Heading};
@@ -17,7 +19,6 @@ use super::network::{self, CutLink};
 use super::notes::{self, LifelineNote};
 use super::signs::{self, Sign};
 use super::timeline::ClusterState;
-use crate::sim::view::RoleKind;
 use crate::story::Seat;
 
 /// A column shows no more cut links than this. The text under the picture names all.

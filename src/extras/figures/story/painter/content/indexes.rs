@@ -12,9 +12,10 @@
 
 use std::ops::Range;
 
+use raftarium_sim::property::harm::HarmReport;
+
 use super::logs::TrackedLogs;
 use super::{PictureSource, row_of};
-use crate::sim::property::harm::HarmReport;
 use crate::story::PerformedStep;
 
 /// The place of one cell in every log.

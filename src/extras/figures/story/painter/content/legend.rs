@@ -10,15 +10,15 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::log::CellStyle;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::RoleKind::{self, Candidate, Leader};
 
 use super::column::Lifeline;
 use super::signs::Sign;
 use super::timeline::{ClusterState, StoryTimeline};
 use super::{PictureSource, lifeline_keys, log_keys, network, replica};
-use crate::sim::view::RoleKind::{self, Candidate, Leader};
 use crate::story::{ReplicaChange, Seat};
-use crate::svg::log::CellStyle;
 
 /// The pictures that a legend explains.
 pub(crate) struct LegendScope {

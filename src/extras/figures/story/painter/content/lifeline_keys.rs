@@ -10,11 +10,11 @@
 use std::ops::Range;
 
 use raftarium_sentence::sentence;
+use raftarium_sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 
 use super::legend::{KeyList, KeySample, LegendScope, replicas_in};
 use super::signs::{self, Sign};
 use super::timeline::StoryTimeline;
-use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use crate::story::{MessageFate, ReplicaChange, Seat};
 
 /// Adds the keys for these columns.

@@ -8,13 +8,13 @@
 
 use std::ops::Range;
 
+use raftarium_raft::Membership;
+use raftarium_runs::svg::log::CellStyle;
 use raftarium_sentence::sentence;
 
 use super::PictureSource;
 use super::legend::{KeyList, KeySample, LegendScope, Motion, replicas_in};
-use crate::raft::Membership;
 use crate::story::ReplicaChange;
-use crate::svg::log::CellStyle;
 
 /// Explains the styles of the logs' cells.
 pub(super) fn explain_cells(list: &mut KeyList, scope: &LegendScope) {

@@ -151,6 +151,6 @@ fn full_name(source: &PictureSource, mark: &Mark) -> Text {
     let Some((first, last)) = mark.entries else {
         return names;
     };
-    let entries = crate::figure::labels::entries(first, last);
+    let entries = crate::tables::labels::entries(first, last);
     sentence!(label_entries_at, entries, names)
 }

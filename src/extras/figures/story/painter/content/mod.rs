@@ -68,11 +68,11 @@ mod subscripts;
 mod timeline;
 pub(super) mod voters;
 
+use raftarium_runs::svg::Translate;
 use raftarium_sentence::Text;
+use timeline::StoryTimeline;
 
 use crate::story::{Hidden, PictureOptions, StoryPerformance, StoryView, posing};
-use crate::svg::Translate;
-use timeline::StoryTimeline;
 
 /// The input of the first step: a performance, and the reader's language.
 pub(crate) struct PictureSource<'a> {

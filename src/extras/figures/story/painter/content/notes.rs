@@ -8,10 +8,10 @@
 //! whole state, except that its log is a difference, in which the first `kept` entries stay.
 
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 
 use super::PictureSource;
 use super::exchange::Exchange;
-use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage};
 

@@ -7,6 +7,7 @@
 //! ring around entries or replicas, with a few words. `source.words` translates a text.
 
 use raftarium_sentence::sentence;
+use raftarium_sim::view::RoleKind;
 
 use super::exchange::Exchange;
 use super::indexes::MarkedSlots;
@@ -14,7 +15,6 @@ use super::logs::TrackedLogs;
 use super::marks::{self, ShownMark};
 use super::replica::{self, RoleLabel, StoreLabel};
 use super::{PictureSource, voters};
-use crate::sim::view::RoleKind;
 use crate::story::{ReplicaChange, Seat};
 
 /// Everything that the roles, logs and stores show at any time of a story.

@@ -3,12 +3,12 @@
 //! For example, a replica has the role `leader`, an entry with the command `x=1`, and the store `x=1, y=2`.
 //! A `ReplicaChange` is a replica at one moment. `source.words` translates a text into the reader's language.
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::RoleKind;
 
 use super::PictureSource;
 use super::timeline::ClusterState;
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::{ReplicaChange, Seat, StoryEntry};
 
 /// A role, with its name in the reader's language.

@@ -8,13 +8,13 @@
 //!
 //! All rows have the same *slots* for their cells. A slot shows one index or, if the logs are too long, a gap.
 
+use raftarium_runs::svg::log::CellStyle;
 use raftarium_sentence::sentence;
 
 use super::indexes::Slot;
 use super::logs::TrackedLog;
 use super::replica::{self, RoleLabel, StoreLabel};
 use super::{PictureSource, row_of, voters};
-use crate::svg::log::CellStyle;
 
 pub(crate) struct StateRow {
     /// The position from the top, from 0.

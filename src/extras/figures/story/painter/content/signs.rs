@@ -1,7 +1,8 @@
 //! Lists the picture's signs, and decides which of them a lifeline gets.
 
+use raftarium_sim::view::RoleKind;
+
 use super::timeline::StoryTimeline;
-use crate::sim::view::RoleKind;
 
 /// A small shape with a fixed meaning. `markup/signs.rs` draws it, both in the picture and in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

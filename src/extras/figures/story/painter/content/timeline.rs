@@ -14,10 +14,10 @@
 use std::ops::Range;
 
 use raftarium_sentence::Text;
+use raftarium_sim::view::RoleKind;
 
 use super::exchange::Exchange;
 use super::row_of;
-use crate::sim::view::RoleKind;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage, StoryPerformance};
 
 /// The exchanges of a whole story.

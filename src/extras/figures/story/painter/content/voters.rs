@@ -8,12 +8,12 @@
 //! voters for C: A B C
 //! ```
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::view::RoleKind;
 
 use super::PictureSource;
 use super::timeline::ClusterState;
-use crate::raft::ReplicaId;
-use crate::sim::view::RoleKind;
 use crate::story::ReplicaChange;
 
 /// Returns a replica's configuration in one or two short lines, such as `A B C` and `& A B D (E)`. There are none if

@@ -11,10 +11,11 @@
 //!
 //! For example, Figure 8 at 760 pixels has room for the first two. The *ideal* widths show every text in full.
 
+use raftarium_runs::svg::times;
+
 use super::grid::{Arrangement, Grid};
 use super::state_widths::StateWidths;
 use super::{footer, marks};
-use crate::svg::times;
 
 /// More columns of overwritten entries would look like a second log.
 const OLD_COLUMNS_MAX: usize = 3;

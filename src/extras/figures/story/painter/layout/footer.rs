@@ -6,11 +6,12 @@
 //! voters for C: A B C
 //! ```
 
+use raftarium_runs::svg::times;
+
 use super::grid::Grid;
 use super::{marks, state_places as places};
 use crate::story::painter::content::state::{StateBlock, StatePart};
 use crate::story::painter::drawing::{Drawing, Ink, point};
-use crate::svg::times;
 
 /// Returns a height that holds the footer of any step.
 pub(super) fn greatest_height(grid: &Grid) -> i32 {

@@ -15,11 +15,12 @@
 //! A *mark* is the author's ring around entries or replicas, with a few words. The *footnotes* below the logs give the
 //! voters, and those words if they don't fit beside the ring. The `Outline` lists the texts of all steps.
 
+use raftarium_runs::svg::times;
+
 use super::state_widths::StateWidths;
 use super::{arranging, marks};
 use crate::story::painter::content::outline::{FixedLabels, Footnotes, Outline};
 use crate::story::painter::sizes::Sizes;
-use crate::svg::times;
 
 /// The place of the roles, logs and stores.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,6 +2,8 @@
 //!
 //! A *key* explains one symbol of the picture. It has a *sample* of the symbol, such as a tick, and some words after it.
 
+use raftarium_runs::svg::log::CellStyle;
+
 use super::grid::Grid;
 use super::lines;
 use crate::story::painter::content::legend::{KeySample, LegendKey};
@@ -10,7 +12,6 @@ use crate::story::painter::drawing::{
     BoxKind, Drawing, Ink, LineKind, Pen, Point, Rect, Route, Shape, SizedDrawing, point,
 };
 use crate::story::painter::sizes::Sizes;
-use crate::svg::log::CellStyle;
 
 /// The number in the sample of a term's box.
 const SAMPLE_TERM: u64 = 1;

@@ -11,6 +11,9 @@
 //!
 //! A *column* shows one exchange of messages. Each replica has a *row*, along which its *lifeline* runs through time.
 
+use raftarium_runs::svg::times;
+use raftarium_runs::svg::typeset::Font;
+
 use super::grid::Grid;
 use super::lines::term_width;
 use super::note_lines;
@@ -18,8 +21,6 @@ use crate::story::painter::content::column::{Annotation, Column};
 use crate::story::painter::content::notes::Tone;
 use crate::story::painter::drawing::{DASH_PERIOD, DISC_RADIUS};
 use crate::story::painter::sizes::Sizes;
-use crate::svg::times;
-use crate::svg::typeset::Font;
 
 /// A column whose texts fit. Each of its annotations has at most two notes, one for each line.
 pub(super) struct MeasuredColumn {

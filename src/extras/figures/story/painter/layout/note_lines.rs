@@ -7,11 +7,12 @@
 //! | a long one | its first half | its second half |
 //! | several | `commit 3 · steps down` | `deletes entry 4` |
 
+use raftarium_runs::svg::typeset::Font;
+
 use super::measure::note_font;
 use crate::story::painter::content::notes::LifelineNote;
 use crate::story::painter::drawing::DASH_PERIOD;
 use crate::story::painter::sizes::Sizes;
-use crate::svg::typeset::Font;
 
 /// The step in which widths are tried. The picture's columns are rounded to the same unit.
 const WIDTH_STEP: i32 = DASH_PERIOD;

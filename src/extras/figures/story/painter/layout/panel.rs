@@ -5,6 +5,8 @@
 //!
 //! The *lifelines* are the replicas' lines through time, with their messages. The *state* is their roles, logs and stores.
 
+use raftarium_runs::svg::{fitting, share};
+
 use super::grid::{Arrangement, Grid};
 use super::strip::Strip;
 use super::{paragraph, state, state_places};
@@ -15,7 +17,6 @@ use crate::story::painter::drawing::{
     BoxKind, Drawing, GroupKind, Ink, Rect, Shape, SizedDrawing, point,
 };
 use crate::story::painter::sizes::Sizes;
-use crate::svg::{fitting, share};
 
 /// Returns the width of the panel of each of this many steps. Panels without lifelines share a line evenly. If not
 /// even one fits, `share` treats the count as 1, and each panel gets the full width.

@@ -5,12 +5,13 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::scripts::{is_right_to_left, may_break};
+use raftarium_runs::svg::times;
+use raftarium_runs::svg::typeset::{Font, line_ranges};
+
 use crate::story::painter::content::styled::{Level, StyledText};
 use crate::story::painter::drawing::{Drawing, Ink, Lettering, Shape, SizedDrawing, point};
 use crate::story::painter::sizes::TypeSize;
-use crate::svg::scripts::{is_right_to_left, may_break};
-use crate::svg::times;
-use crate::svg::typeset::{Font, line_ranges};
 
 /// The width of a character of code, in hundredths of the font's size.
 const CODE_ADVANCE: i32 = 61;

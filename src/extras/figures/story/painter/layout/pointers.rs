@@ -12,11 +12,12 @@
 //! A pointer crosses no cell. It leaves its ring to the right: along a row that ends there, or else along a *lane*
 //! between two rows. After the rows, each mark has a vertical *rail*, which leads to the height of its words.
 
+use raftarium_runs::svg::times;
+
 use crate::story::painter::content::marks::{Ring, ShownMark};
 use crate::story::painter::drawing::{Drawing, GroupKind, Ink, Point, Rect, Shape, point};
 use crate::story::painter::layout::paragraph;
 use crate::story::painter::sizes::TypeSize;
-use crate::svg::times;
 
 /// The distance from the nearest rail to the words.
 pub(crate) const WORDS_DISTANCE: i32 = 7;

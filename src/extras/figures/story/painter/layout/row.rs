@@ -11,6 +11,8 @@
 //!
 //! A *slot* is a cell's position in the row, from 0. `grid.state` has the width of each part.
 
+use raftarium_runs::svg::log::CellStyle;
+
 use super::grid::Grid;
 use super::state_places::{
     cell_rect, hanging_depth, old_cell_rect, role_rect, store_rect, text_left, two_baselines,
@@ -22,7 +24,6 @@ use crate::story::painter::content::signs::Sign;
 use crate::story::painter::content::state::OverwrittenSlot;
 use crate::story::painter::drawing::{BoxKind, Drawing, Ink, Rect, Shape, point};
 use crate::story::painter::sizes::Sizes;
-use crate::svg::log::CellStyle;
 
 /// The distance from a new entry's corner to the centre of its dot, along each edge.
 const DOT_INSET: i32 = 3;

@@ -14,10 +14,11 @@
 //! A part that a picture lacks has the width 0. Voters and marks' words that have no column become *footnotes*: sentences
 //! in the footer. An overwritten entry that has no column, such as “old 2”, hangs under the cell that replaced it.
 
+use raftarium_runs::svg::times;
+
 use super::grid::{Arrangement, Grid};
 use super::pointers;
 use crate::story::painter::drawing::Rect;
-use crate::svg::times;
 
 /// The headings are aligned with this row.
 pub(super) const FIRST_ROW: usize = 0;

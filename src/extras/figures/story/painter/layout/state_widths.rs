@@ -15,14 +15,15 @@
 //!
 //! The *lifelines* are the replicas' lines through time. The *grid* (`grid.rs`) puts the state beside or below them.
 
+use raftarium_runs::svg::typeset::Font;
+use raftarium_runs::svg::{fitting, share, times};
+use raftarium_sim::view::RoleKind;
+
 use super::pointers;
-use crate::sim::view::RoleKind;
 use crate::story::painter::content::indexes::MarkedSlots;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
 use crate::story::painter::content::replica::RoleLabel;
 use crate::story::painter::sizes::Sizes;
-use crate::svg::typeset::Font;
-use crate::svg::{fitting, share, times};
 
 /// Beside the lifelines, a long log must show at least this many cells.
 const SLOTS_ENOUGH: usize = 12;

@@ -17,6 +17,8 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::times;
+
 use super::grid::Grid;
 use super::measure::MeasuredColumn;
 use super::{column, lines, names};
@@ -26,7 +28,6 @@ use crate::story::painter::content::state::Period;
 use crate::story::painter::drawing::{
     BoxKind, Drawing, GroupKind, Ink, Rect, Shape, SizedDrawing, point,
 };
-use crate::svg::times;
 
 /// The measured columns of a step's picture.
 pub(crate) struct Strip {

@@ -2,10 +2,11 @@
 //!
 //! An `Element` writes into its `Svg` and closes its tag when it is dropped, so the results below need no further use.
 
+use raftarium_runs::svg::log::{CellStyle, LogPainter};
+use raftarium_runs::svg::{Element, Svg};
+
 use super::Theme;
 use crate::story::painter::drawing::{BoxKind, Rect};
-use crate::svg::log::{CellStyle, LogPainter};
-use crate::svg::{Element, Svg};
 
 // The radii of the corners, in pixels.
 const PANEL_RADIUS: i32 = 10;

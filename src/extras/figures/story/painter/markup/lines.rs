@@ -5,12 +5,13 @@
 
 use std::ops::Range;
 
+use raftarium_runs::svg::{Colours, Svg};
+use raftarium_sim::view::RoleKind;
+
 use super::colour_of;
-use crate::sim::view::RoleKind;
 use crate::story::Seat;
 use crate::story::painter::content::column::Lifeline;
 use crate::story::painter::drawing::{Ink, LineKind, Pen, Point, Route};
-use crate::svg::{Colours, Svg};
 
 // The widths of lines, in pixels.
 const THIN: i32 = 1;

@@ -21,10 +21,11 @@ mod signs;
 pub(super) mod text;
 pub(super) mod wrappers;
 
+use raftarium_runs::svg::log::CellSizes;
+use raftarium_runs::svg::{Colours, Element, Svg};
+
 use super::content::state::Period;
 use super::drawing::{Drawing, GroupKind, Ink, Shape};
-use crate::svg::log::CellSizes;
-use crate::svg::{Colours, Element, Svg};
 
 /// The values that the third step needs besides a drawing.
 #[derive(Clone, Copy)]

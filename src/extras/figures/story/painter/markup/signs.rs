@@ -3,9 +3,10 @@
 //! Each stays within 10 pixels of its centre, and should be recognisable in greyscale. `colours.ground` is the colour of
 //! the page, and `colours.panel` that of the figure's background. The last argument of `path` and `stroke` is a line width.
 
+use raftarium_runs::svg::{Colours, Svg};
+
 use crate::story::painter::content::signs::Sign;
 use crate::story::painter::drawing::{DISC_RADIUS, Point};
-use crate::svg::{Colours, Svg};
 
 // These are SVG paths that begin at the sign's centre.
 const TICK: &str = "m-3.5 0l2.5 3l4.5 -5.5";

@@ -3,12 +3,13 @@
 //! A *run* is a piece of text in one style: the caption `A **leads**` has a plain run and a strong one. [`Svg`] only writes
 //! elements and escapes text, so it serves for the HTML too.
 
+use raftarium_runs::svg::typeset::Font;
+use raftarium_runs::svg::{Colours, Element, Svg};
+
 use super::colour_of;
 use crate::story::painter::content::descriptions::ColumnDetails;
 use crate::story::painter::content::styled::{Level, StyledRun, StyledText, TextStyle};
 use crate::story::painter::drawing::Lettering;
-use crate::svg::typeset::Font;
-use crate::svg::{Colours, Element, Svg};
 
 /// Typst knows no generic families, but has the second font built in.
 const CODE_FAMILY: &str = "monospace, DejaVu Sans Mono";

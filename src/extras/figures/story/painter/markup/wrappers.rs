@@ -1,11 +1,12 @@
 //! Writes the elements around drawings: the root of a file, or the HTML that `painter/screen.rs` describes.
 
+use raftarium_runs::svg::Svg;
+use raftarium_runs::svg::typeset::Font;
+
 use super::{Theme, write};
 use crate::story::painter::drawing::SizedDrawing;
 use crate::story::painter::layout::grid::Arrangement;
 use crate::story::painter::layout::strip::PlayingBand;
-use crate::svg::Svg;
-use crate::svg::typeset::Font;
 
 const PIXELS_PER_EM: i32 = 16;
 

@@ -3,9 +3,10 @@
 //! Labels keep their usual 11 units, so a drawing that is enlarged twice has labels of 22 pixels. A slide is low for such
 //! type. Its gaps are therefore smaller than a page's, and come in three [`Spacing`]s.
 
+use raftarium_runs::svg::log::CellSizes;
+use raftarium_runs::svg::typeset::Font;
+
 use crate::story::painter::sizes::{ColumnSizes, Sizes, StateSizes, TypeSize};
-use crate::svg::log::CellSizes;
-use crate::svg::typeset::Font;
 
 /// The type of labels, which is the smallest on a slide.
 pub(super) const LABEL: TypeSize = TypeSize {

@@ -4,6 +4,8 @@
 //! third of five steps has two pages, they are numbered `3.1 / 5` and `3.2 / 5`. The first of them shows the roles and logs
 //! as they are after its own *columns*, the exchanges of messages.
 
+use raftarium_runs::svg::{Colours, Svg};
+
 use super::fitting::Fit;
 use super::scene::Scene;
 use super::sizes::LABEL;
@@ -16,7 +18,6 @@ use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::pages::Page;
 use crate::story::painter::layout::slide::place::{self, SlidePicture};
 use crate::story::painter::markup::{self, Theme};
-use crate::svg::{Colours, Svg};
 
 /// The room for reveal.js's arrows in the bottom right corner, in the units of the drawing.
 const ARROWS_WIDTH: i32 = 40;

@@ -20,13 +20,13 @@ import { RaftEditor } from "./raft-editor.js";
 
 export { TABLES } from "../../../../base/wasm/tables.js";
 
-const FILES = import.meta.glob<string>("../../../../../../src/story/examples/*.txt", {
+const FILES = import.meta.glob<string>("../../../../../../src/extras/figures/story/examples/*.txt", {
   query: "?raw",
   import: "default",
   eager: true,
 });
 const STORIES = Object.values(FILES);
-const FIRST_TEXT = FILES["../../../../../../src/story/examples/figure-8.txt"] ?? "";
+const FIRST_TEXT = FILES["../../../../../../src/extras/figures/story/examples/figure-8.txt"] ?? "";
 
 /** This fragment opens the newest draft. */
 const BARE = "#story";

@@ -26,7 +26,7 @@ interface StageText {
   readonly hint: string;
 }
 
-const TEXTS = import.meta.glob<StageText>("../../../../../../src/judge/text/en/stages/*.md", {
+const TEXTS = import.meta.glob<StageText>("../../../../../../src/extras/judge/text/en/stages/*.md", {
   eager: true,
   import: "default",
 });
@@ -53,7 +53,7 @@ export function task({
   unfold,
   openSolution,
 }: Task) {
-  const text = TEXTS[`../../../../../../src/judge/text/en/stages/${stage}.md`];
+  const text = TEXTS[`../../../../../../src/extras/judge/text/en/stages/${stage}.md`];
   const previous = stage && neighbourOf(stage, -1);
   const openOwn =
     stage &&

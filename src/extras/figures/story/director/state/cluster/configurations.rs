@@ -5,10 +5,10 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::{Membership, ReplicaId};
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::Cluster;
-use crate::raft::{Membership, ReplicaId};
 
 impl Cluster<'_> {
     /// Returns the configuration that a replica uses, or would use after a restart.

@@ -3,10 +3,10 @@
 //! Each answer is one replica's own belief. If A is cut off while B wins a later term, both `leads(A)` and `leads(B)`
 //! are true. And if a follower has stored an entry but its reply was lost, it has not confirmed that entry.
 
+use raftarium_raft::{Progress, Replica, ReplicaId};
 use raftarium_sentence::sentence;
 
 use super::Cluster;
-use crate::raft::{Progress, Replica, ReplicaId};
 use crate::story::director::Outcome;
 
 impl Cluster<'_> {

@@ -10,10 +10,10 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, sentence};
 
 use super::Cluster;
-use crate::raft::ReplicaId;
 
 /// A count of votes or copies, and the majority that it must reach.
 #[derive(Default)]

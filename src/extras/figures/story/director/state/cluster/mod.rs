@@ -18,10 +18,10 @@ mod replicas;
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Join, Text};
+use raftarium_sim::{Recorder, World};
 
-use crate::raft::ReplicaId;
-use crate::sim::{Recorder, World};
 use crate::story::director::Named;
 use crate::story::grammar::Group;
 use crate::story::script::Script;

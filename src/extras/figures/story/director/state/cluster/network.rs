@@ -6,11 +6,11 @@
 //! - The link in that direction is cut, as by `cut A -> B`.
 //! - A and B are on different sides of a split, as after `split A | B C`.
 
+use raftarium_raft::{Body, ReplicaId};
 use raftarium_sentence::sentence;
+use raftarium_sim::view::{BodyView, MessageView};
 
 use super::Cluster;
-use crate::raft::{Body, ReplicaId};
-use crate::sim::view::{BodyView, MessageView};
 use crate::story::director::Outcome;
 
 impl Cluster<'_> {

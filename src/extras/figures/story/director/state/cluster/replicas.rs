@@ -3,12 +3,12 @@
 //! A method that returns an [`Outcome`] is also a check. Its error is a sentence for the author, so
 //! `cluster.check_running(id)?` stops a line of the story with “B has crashed.”
 
+use raftarium_raft::flaw::Flaws;
+use raftarium_raft::{Candidate, LogIndex, Replica, ReplicaId, Role};
 use raftarium_sentence::{Text, sentence};
+use raftarium_sim::view::{EntryView, ReplicaDetail, RoleKind};
 
 use super::Cluster;
-use crate::flaw::Flaws;
-use crate::raft::{Candidate, LogIndex, Replica, ReplicaId, Role};
-use crate::sim::view::{EntryView, ReplicaDetail, RoleKind};
 use crate::story::director::Outcome;
 
 impl Cluster<'_> {

@@ -4,11 +4,11 @@
 //! leaders. The reader should look at the worst of them. So an event keeps only one harm, and the finished story keeps
 //! only those of its highest [`Gravity`].
 
+use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sentence::Text;
+use raftarium_sim::property::harm::{HarmKind, HarmReport};
 
 use super::Transcript;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::property::harm::{HarmKind, HarmReport};
 
 /// How bad a harm is, in ascending order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -17,10 +17,10 @@
 
 mod harms;
 
+use raftarium_raft::ReplicaId;
 use raftarium_sentence::Text;
+use raftarium_sim::view::{Endpoint, MessageView};
 
-use crate::raft::ReplicaId;
-use crate::sim::view::{Endpoint, MessageView};
 use crate::story::performance::CLIENT;
 use crate::story::{
     MessageFate, Origin, PerformedEvent, PerformedStep, StoryDoubt, StoryMessage, StoryPerformance,

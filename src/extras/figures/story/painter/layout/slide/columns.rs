@@ -10,13 +10,14 @@
 
 use std::mem;
 
+use raftarium_runs::svg::share;
+
 use crate::story::painter::content::brief::BriefColumn;
 use crate::story::painter::content::column::CrossSection;
 use crate::story::painter::drawing::{DASH_PERIOD, Drawing, GroupKind, Ink, point};
 use crate::story::painter::layout::grid::Grid;
 use crate::story::painter::layout::measure::{MeasuredColumn, round_up};
 use crate::story::painter::layout::{column, lines};
-use crate::svg::share;
 
 /// The greatest gap by which spare room separates two columns.
 const GAP_MAX: i32 = 48;

@@ -3,6 +3,8 @@
 //! The picture has the replicas' names, their *lifelines* with a *column* for each exchange of messages, and their
 //! *state*: the roles, logs and stores. The `PageKind` says which of these a slide has, and the `Canvas` where they go.
 
+use raftarium_runs::svg::{share, times};
+
 use super::canvas::Canvas;
 use super::columns::{self, SlideColumn};
 use super::pages::PageKind;
@@ -14,7 +16,6 @@ use crate::story::painter::drawing::{
 };
 use crate::story::painter::layout::grid::Grid;
 use crate::story::painter::layout::{names, state};
-use crate::svg::{share, times};
 
 /// The contents of one slide's picture.
 pub(crate) struct SlidePicture<'a> {

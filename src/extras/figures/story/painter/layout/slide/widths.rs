@@ -7,11 +7,12 @@
 //! Marked entries never give way. In a narrow picture, the words of marks go below the logs, then the stores go, and
 //! then signs replace the roles. If the state is still too wide, the caller must choose smaller type.
 
+use raftarium_runs::svg::{fitting, times};
+
 use crate::story::painter::StoryView;
 use crate::story::painter::layout::grid::{Arrangement, Grid};
 use crate::story::painter::layout::state_widths::StateWidths;
 use crate::story::painter::layout::{footer, marks};
-use crate::svg::{fitting, times};
 
 /// A long log leaves the lifelines this width, which holds about three exchanges of messages.
 const LIFELINES_WIDTH: i32 = 270;
