@@ -4,9 +4,9 @@ import { BUNDLER_CHECKS, CONSTANTS } from "./packaging/constants.mjs";
 import { examplePage } from "./packaging/example.mjs";
 import { firstPicture } from "./packaging/first-picture.mjs";
 import { languages } from "./packaging/languages/plugin.mjs";
-import { laterJudge } from "./packaging/later-judge.mjs";
 import { lightFiles } from "./packaging/light.mjs";
 import { minifiedStyles, wasmGiven } from "./packaging/plugins.mjs";
+import { laterModules } from "./packaging/serve/later-modules.mjs";
 import { restOfSite } from "./packaging/serve/plugin.mjs";
 import { splitCore } from "./packaging/split/plugin.mjs";
 import { words } from "./packaging/words.mjs";
@@ -38,12 +38,12 @@ export default defineConfig(({ mode }) => ({
     firstPicture(),
     pageBanner(),
     examplePage(mode !== "one-core"),
-    laterJudge(),
     restOfSite(),
     // The first tier of checks has only the modules that `cargo xtask serve` builds.
     mode === "one-core"
       ? [preload("raftarium"), lightFiles(false)]
       : [splitCore(), preload("player"), lightFiles(true)],
+    laterModules(),
   ],
   worker: { plugins: () => [words(), wasmGiven()] },
   // Relative, so that any static server can serve the site from any sub-path.
@@ -52,7 +52,7 @@ export default defineConfig(({ mode }) => ({
   optimizeDeps: { noDiscovery: true },
   clearScreen: false,
   // A run is saved with the viewer that the command line has, and the editor offers the core's examples.
-  server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/judge", "../src/story/examples"] } },
+  server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/programs/judge", "../src/extras/figures/story/examples"] } },
   preview: { host: "127.0.0.1" },
   define: CONSTANTS,
   build: {

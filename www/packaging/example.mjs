@@ -22,7 +22,7 @@ export async function putCoreAndExample(folder) {
 
 /**
  * @param {string} folder
- * @param {boolean} isSplit False to use the full module for the store too, as `cargo xtask serve` builds no other module.
+ * @param {boolean} isSplit False to use the full module for the store too, as `cargo xtask serve` does not build the store's.
  */
 async function putFiles(folder, isSplit) {
   await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);

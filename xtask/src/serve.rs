@@ -23,9 +23,9 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     }
     programs::require(&[&NODE, &NPM])?;
     let packages = thread::spawn(setup::node_packages);
-    // A cluster needs only the full module, so the judge's module is built while the page is already served.
-    let core = build::development_core();
-    core.and(packages.join().expect("it returns its failure"))?;
+    // A cluster needs only the player, so the other modules are built while the page is already served.
+    let player = build::development_player();
+    player.and(packages.join().expect("it returns its failure"))?;
     thread::spawn(keep_modules_current);
     let mut vite = node_tool("vite");
     vite.stdin(Stdio::inherit()).env(SOLUTIONS_VARIABLE, "1");
@@ -53,7 +53,7 @@ fn keep_modules_current() {
     }
 }
 
-/// The version of `Cargo.toml`, `build.rs` and each file below `src`, or None if it cannot be read.
+/// The version of `Cargo.toml` and of each file below `src`, or None if it cannot be read.
 #[derive(PartialEq)]
 struct Sources(BTreeMap<PathBuf, Option<FileVersion>>);
 
@@ -65,7 +65,7 @@ struct FileVersion {
 
 impl Sources {
     fn now() -> Self {
-        let mut files = vec![root().join("Cargo.toml"), root().join("build.rs")];
+        let mut files = vec![root().join("Cargo.toml")];
         files.extend(files_below(&root().join("src")));
         let version = |path: &PathBuf| {
             let data = fs::metadata(path).ok()?;

@@ -1,4 +1,4 @@
-// Makes a build run on the player, and fetch each other wasm module only when it is used.
+// Makes a page run on the player, and fetch each other wasm module only when it is used.
 
 import { fileURLToPath } from "node:url";
 import { normalizePath } from "vite";
@@ -20,20 +20,31 @@ const REPLACEMENTS = new Map(
     "src/base/wasm/tools.ts": "packaging/split/tools.ts",
   }).map(([usual, split]) => [inWww(usual), inWww(split)]),
 );
-/** The imports of these files are not replaced. Nor are those of workers, which are built without this plugin. */
-const EXEMPT = [...REPLACEMENTS.values(), inWww("src/features/course/jobs.ts")];
+/** These files run on the full module: the workers' jobs, and the `Node` of the example under `cargo xtask serve`. */
+const ON_FULL_MODULE = [
+  "src/app/embed/guard.ts",
+  "src/app/embed/node-class.ts",
+  "src/app/embed/node.ts",
+  "src/features/course/jobs.ts",
+  "src/features/course/worker.ts",
+  "src/features/lab/compare/jobs.ts",
+  "src/features/lab/jobs.ts",
+];
+/** The imports of these files are not replaced. */
+const EXEMPT = [...REPLACEMENTS.values(), ...ON_FULL_MODULE.map(inWww)];
 
 /** The build fails if any other file imports something that the player lacks. @returns {import("vite").Plugin} */
 export function splitCore() {
   return {
     name: "raftarium:split-core",
     enforce: "pre",
-    apply: "build",
     resolveId: {
       filter: { id: /\/(raftarium|modules|stories|tables|tools)\.js$/ },
       async handler(id, importer = "") {
         const usual = await this.resolve(id, importer);
-        return usual && !EXEMPT.includes(importer) ? REPLACEMENTS.get(usual.id) : undefined;
+        // The development server adds a query to a worker's script.
+        const [importerFile = ""] = importer.split("?");
+        return usual && !EXEMPT.includes(importerFile) ? REPLACEMENTS.get(usual.id) : undefined;
       },
     },
     // The site keeps its modules where the manual's figures find them, so that a visitor downloads them once.
