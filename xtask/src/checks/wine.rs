@@ -16,11 +16,13 @@ const RUNNER: &str = "CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER";
 
 /// The tests that Wine cannot run, although Windows should.
 const SKIPPED: &[&str] = &[
-    // These need the output or the status of Cargo, which here is a program for Linux.
-    "package::a_dependent_builds_a_rust_library_and_nothing_else",
+    // These need the output or the status of Cargo or Git, which here are programs for Linux.
+    "package::attributes::",
     "package::contents::",
+    "package::each_folder_of_the_sources",
     "package::each_package_builds_only_the_packages_below_it",
-    "package::the_library_alone_brings_no_command_line",
+    "package::the_cluster_depends_on_no_extra",
+    "package::the_figures_alone_bring_no_command_line",
     "process::tests::a_failed_command_says_how_it_was_run",
     "programs::tests::a_program_is_found_only_if_it_exists_and_is_recent_enough",
     // The server of Wine 8.0 may keep the UDP port of a busy process that was killed, so the node cannot restart.
