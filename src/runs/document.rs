@@ -181,7 +181,10 @@ pub fn read_request<T: DeserializeOwned>(json: &str) -> Result<T, ScenarioError>
     from_json_of_size(json, Recording::JSON_BYTES_MAX)
 }
 
-/// Returns the names from [`SIGNS`] that a JSON object has as fields.
+/// Returns the names of a JSON object's fields that are signs of its kind.
+///
+/// # Errors
+/// If the text is no JSON object, or is too long.
 pub fn signs(text: &str) -> Result<Vec<&'static str>, ScenarioError> {
     from_json_of_size(text, Document::JSON_BYTES_MAX).map(|Signs(names)| names)
 }

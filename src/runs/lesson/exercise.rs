@@ -79,6 +79,9 @@ impl Lesson {
     /// Returns a link to the lesson, including any solutions. The caller supplies the serializer: `json` gets
     /// the lesson and a link to its run, and must write that link in place of the recording. This lets the page
     /// use the browser's serializer, because serde's code is large.
+    ///
+    /// # Errors
+    /// If the lesson or its run does not fit into a link.
     pub fn link_by(
         &self,
         json: impl FnOnce(&Self, &str) -> String,

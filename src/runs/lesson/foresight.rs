@@ -149,6 +149,7 @@ impl LookAhead {
 
     /// True if the same moves would not have reached the goal by now without the bugs with which the task began
     /// (rules of Raft that are broken on purpose).
+    #[expect(clippy::missing_panics_doc, reason = "`new` has checked the goals")]
     pub fn needs_flaw(&self) -> bool {
         let mut recording = self.timeline.recording();
         recording.scenario.flaw = None;

@@ -106,6 +106,7 @@ impl Svg {
 
     /// Returns the contents of a line of text, in Unicode's right-to-left embedding. Unlike the attribute `direction`,
     /// this also works in viewers that are no browsers.
+    #[must_use]
     pub fn right_to_left(self) -> Self {
         Self(format!("&#x202b;{}&#x202c;", self.0))
     }
@@ -137,6 +138,10 @@ pub struct Element<'a> {
     content: Svg,
 }
 
+#[expect(
+    clippy::return_self_not_must_use,
+    reason = "an element is written when it is dropped"
+)]
 impl Element<'_> {
     /// Sets an attribute.
     pub fn set(mut self, name: &str, value: impl Display) -> Self {

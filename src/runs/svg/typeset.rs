@@ -31,6 +31,7 @@ impl Font {
     }
 
     /// Returns the bold font of the same size.
+    #[must_use]
     pub const fn bold(self) -> Self {
         Self {
             is_bold: true,

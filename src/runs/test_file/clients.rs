@@ -243,6 +243,9 @@ impl Clients {
 }
 
 /// Returns a random index into a list of `count` items.
+///
+/// # Panics
+/// If `count` does not fit into 32 bits.
 pub fn choose(rng: &mut Pcg32, count: usize) -> usize {
     let bound = u32::try_from(count).expect("the lists of a run are short");
     usize::try_from(rng.below(bound)).expect("it is below a usize")

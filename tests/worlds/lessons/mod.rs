@@ -101,7 +101,7 @@ pub(crate) fn course() -> Vec<Chapter> {
             lessons,
         }
     };
-    files("course").into_iter().map(chapter).collect()
+    files("chapters").into_iter().map(chapter).collect()
 }
 
 /// Collects all problems in the lessons, so that they are reported together.
@@ -484,7 +484,7 @@ fn files_are_as_the_schemas_say() {
         waiting["steps"][0]["on"] = serde_json::json!({"arrived": {"kind": kind, "from": 1}});
         schema::check(&lesson, &lesson, &waiting);
     }
-    for (_, text) in files("course") {
+    for (_, text) in files("chapters") {
         let parts = read(&text)["parts"].take();
         let lessons = parts.as_array().expect("it is a list").iter();
         for part in lessons.filter(|it| it.is_object()) {

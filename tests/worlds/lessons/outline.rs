@@ -28,7 +28,7 @@ struct Card {
 /// Returns the name and the outline of each lesson file.
 fn outlines() -> Vec<(String, Outline)> {
     let mut outlines = Vec::new();
-    for (path, text) in files("course") {
+    for (path, text) in files("chapters") {
         let name = path.display().to_string();
         let outline = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         outlines.push((name, outline));

@@ -22,7 +22,7 @@ const JUST_LOST_US: u64 = 20_000;
 /// Returns every part of the lessons and of the exam, with a name such as "03.2".
 fn parts() -> Vec<(String, Lesson)> {
     let mut parts = Vec::new();
-    for (path, text) in files("course") {
+    for (path, text) in files("chapters") {
         let name = path.file_stem().expect("it has one").to_string_lossy();
         let file: Value = serde_json::from_str(&text).expect("it is JSON");
         for (number, part) in (1..).zip(file["parts"].as_array().expect("it has parts")) {

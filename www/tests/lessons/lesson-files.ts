@@ -12,7 +12,7 @@ const LESSONS = new URL("../../../src/runs/lesson/", import.meta.url);
 const read = (path: string) => JSON.parse(readFileSync(new URL(path, LESSONS), "utf8"));
 
 /** The ten lessons and the exam. */
-export const CHAPTERS: readonly Chapter[] = readdirSync(new URL("course", LESSONS))
+export const CHAPTERS: readonly Chapter[] = readdirSync(new URL("chapters", LESSONS))
   .sort()
   .map((name) => read(`course/${name}`));
 

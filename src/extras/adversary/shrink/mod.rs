@@ -102,7 +102,7 @@ pub fn shrink(
 ) -> Result<Shrunk, ShrinkError> {
     let carried = case.in_this_version()?.map(|(case, _)| case);
     let case = carried.as_ref().unwrap_or(case);
-    let failure = crate::replay(&case, |_| {})?.0.ok_or(ShrinkError::Clean)?;
+    let failure = crate::replay(case, |_| {})?.0.ok_or(ShrinkError::Clean)?;
     let exact = plan_until_failure(case, &failure)?;
     let mut search = Search {
         property: failure.property,
@@ -383,7 +383,7 @@ impl Search {
             return;
         }
         let mut explicit = plan.clone();
-        let replayed = crate::replay(&case, |moment| {
+        let replayed = crate::replay(case, |moment| {
             if moment.by_hand || *moment.action != (Action::Offer {}) {
                 return;
             }

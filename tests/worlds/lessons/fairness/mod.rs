@@ -77,7 +77,7 @@ lessons!(
 fn each_lesson_with_moves_has_its_test() {
     let has_moves =
         |lesson: &Lesson| (0..lesson.steps.len()).any(|step| Arena::of(lesson, step).is_some());
-    for (path, text) in files("course") {
+    for (path, text) in files("chapters") {
         let name = path.file_stem().expect("it has one").to_string_lossy();
         let is_tested = LESSONS.contains(&&*name);
         assert!(is_tested || !parts(&text).iter().any(has_moves), "{name}");
