@@ -9,7 +9,9 @@ use std::process::{Command, Stdio};
 use std::{env, thread};
 
 pub(super) use raftarium_figures::adapters::command::Options;
-use raftarium_figures::adapters::{AdapterError, Host, PathKind, Verdict, command, pandoc};
+use raftarium_figures::adapters::{
+    AdapterError, GitCall, GitOutput, Host, PathKind, Verdict, command, pandoc,
+};
 
 use super::output::replace;
 use super::{CliError, Exit};
@@ -117,6 +119,24 @@ impl Host for NativeHost {
             converter.wait_with_output().ok()
         })?;
         output.status.success().then_some(output.stdout)
+    }
+
+    fn run_git(&self, call: &GitCall) -> io::Result<GitOutput> {
+        let mut git = Command::new("git");
+        git.args(call.arguments).current_dir(call.folder);
+        for name in call.without_variables {
+            git.env_remove(name);
+        }
+        let ended = git.env("GIT_INDEX_FILE", call.index_file).output()?;
+        Ok(GitOutput {
+            succeeded: ended.status.success(),
+            output: ended.stdout,
+            messages: ended.stderr,
+        })
+    }
+
+    fn temporary_folder(&self) -> io::Result<Box<dyn AsRef<Path> + '_>> {
+        Ok(Box::new(tempfile::tempdir()?))
     }
 
     fn package_folder(&self) -> Option<PathBuf> {

@@ -6,10 +6,12 @@
 use std::borrow::Cow;
 use std::error::Error;
 use std::fmt;
-use std::io::{self, ErrorKind, Read};
+use std::io::{self, Cursor, ErrorKind, Read};
 
-use encoding_rs::UTF_8;
-use encoding_rs_io::DecodeReaderBytesBuilder;
+use encoding_rs::{Decoder, DecoderResult, Encoding, UTF_8};
+
+/// The number of bytes that a stream decodes at once.
+const CHUNK_BYTES: usize = 1 << 16;
 
 /// The error for invalid bytes, and for a zero byte, which UTF-16 without a mark has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,22 +35,66 @@ pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
     text
 }
 
-/// Returns a stream of a file's text in UTF-8, which fails at a zero byte. Invalid UTF-8 passes through, so that the
-/// reader can say where it is.
+/// Returns a stream of a file's text in UTF-8, which fails at a zero byte and at invalid UTF-16. Invalid UTF-8 passes
+/// through, so that the reader can say where it is.
 pub fn decode_stream(source: impl Read) -> impl Read {
-    let mut builder = DecodeReaderBytesBuilder::new();
-    WithoutZeros(builder.strip_bom(true).utf8_passthru(true).build(source))
+    Decoded {
+        source,
+        utf_16: None,
+        chunk: Cursor::default(),
+        has_begun: false,
+        has_ended: false,
+    }
 }
 
-struct WithoutZeros<R>(R);
+/// `encoding_rs_io` would replace invalid UTF-16, and two damaged keys of a history would then be equal.
+struct Decoded<R> {
+    source: R,
+    utf_16: Option<Decoder>,
+    chunk: Cursor<Vec<u8>>,
+    has_begun: bool,
+    has_ended: bool,
+}
 
-impl<R: Read> Read for WithoutZeros<R> {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let length = self.0.read(into)?;
-        if into[..length].contains(&0) {
+impl<R: Read> Decoded<R> {
+    fn next_chunk(&mut self) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::with_capacity(CHUNK_BYTES);
+        let length = self
+            .source
+            .by_ref()
+            .take(CHUNK_BYTES as u64)
+            .read_to_end(&mut bytes)?;
+        self.has_ended = length < CHUNK_BYTES;
+        if !self.has_begun
+            && let Some((encoding, mark_bytes)) = Encoding::for_bom(&bytes)
+        {
+            bytes.drain(..mark_bytes);
+            self.utf_16 = (encoding != UTF_8).then(|| encoding.new_decoder_without_bom_handling());
+        }
+        self.has_begun = true;
+        if let Some(decoder) = &mut self.utf_16 {
+            let room = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+            let mut text = String::with_capacity(room.expect("a chunk is small"));
+            let (result, _) =
+                decoder.decode_to_string_without_replacement(&bytes, &mut text, self.has_ended);
+            if result != DecoderResult::InputEmpty {
+                return Err(NotTextError.into());
+            }
+            bytes = text.into_bytes();
+        }
+        if bytes.contains(&0) {
             return Err(NotTextError.into());
         }
-        Ok(length)
+        Ok(bytes)
+    }
+}
+
+impl<R: Read> Read for Decoded<R> {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        if self.chunk.position() == self.chunk.get_ref().len() as u64 && !self.has_ended {
+            self.chunk = Cursor::new(self.next_chunk()?);
+        }
+        self.chunk.read(into)
     }
 }
 
@@ -85,6 +131,18 @@ mod tests {
             assert!(decode(bytes).is_ok_and(|decoded| decoded == text));
             assert_eq!(decode_lossy(bytes), text);
             assert!(streamed(bytes).is_some_and(|decoded| decoded == text));
+        }
+    }
+
+    #[test]
+    fn damaged_utf_16_is_refused_by_both_strict_readers() {
+        // Half a surrogate pair, in the middle and at the end, and half a code unit.
+        for end in [&b"\x00\xd8b\0"[..], b"\x00\xd8", b"b"] {
+            for length in [1, CHUNK_BYTES / 2 - 2, CHUNK_BYTES] {
+                let bytes = [b"\xff\xfe", &b"a\0".repeat(length)[..], end].concat();
+                assert_eq!(decode(&bytes), Err(NotTextError));
+                assert_eq!(streamed(&bytes), None);
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 // Checks that the npm package's `notes` and its adapters give the same bytes, files and exit status as the native program.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { env, execPath } from "node:process";
@@ -77,6 +77,17 @@ export function matchesProgram(command, folder) {
   for (const place of [native, node]) fs.rmSync(join(place, "course/old"), { recursive: true });
   compare(0, ["notes", "course", "--out", "published"]);
   assert.ok(!fs.existsSync(join(node, "published/old")) && !fs.existsSync(join(node, "copy/grades.csv")));
+  for (const place of [native, node]) {
+    execFileSync("git", ["init", "--quiet", "--template=", join(place, "course")]);
+    fs.writeFileSync(join(place, "course/.gitignore"), "{term}.key");
+    fs.writeFileSync(join(place, "course/{term}.key"), "R2 wins");
+  }
+  compare(0, ["notes", "course", "--out", "published"], { variables: { GIT_DIR: "nowhere" } });
+  assert.ok(!fs.existsSync(join(node, "published/{term}.key")));
+  const how = { cwd: node, env: { ...env, PATH: "/nowhere" }, encoding: "utf8" };
+  const withoutGit = spawnSync(execPath, [command, "notes", "course", "--out", "refused"], how);
+  assert.equal(withoutGit.status, 2);
+  assert.match(withoutGit.stderr, /install Git/);
   for (const renderer of ["html", "epub"]) {
     // Without this setting, only the npm package has a script to supply.
     const config = { book: { language: "zh-CN" }, preprocessor: { raftarium: { script: "/raftarium.js" } } };

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
-use raftarium_figures::adapters::{Host, PathKind};
+use raftarium_figures::adapters::{GitCall, GitOutput, Host, PathKind};
 use wasm_bindgen::prelude::*;
 
 const STANDARD_INPUT: u32 = 0;
@@ -46,6 +46,18 @@ extern "C" {
     fn remove_folder(this: &NodeHost, folder: &str) -> Result<(), NodeError>;
     #[wasm_bindgen(method, js_name = runConverter)]
     fn run_converter(this: &NodeHost, svg: &str, words: Vec<String>) -> Option<Vec<u8>>;
+    #[wasm_bindgen(method, catch, js_name = spawnGit)]
+    fn spawn_git(
+        this: &NodeHost,
+        folder: &str,
+        words: Vec<String>,
+        without_variables: Vec<String>,
+        index_file: &str,
+    ) -> Result<Ended, NodeError>;
+    #[wasm_bindgen(method, catch, js_name = makeTemporaryFolder)]
+    fn make_temporary_folder(this: &NodeHost) -> Result<String, NodeError>;
+    #[wasm_bindgen(method, catch, js_name = removeWithContents)]
+    fn remove_with_contents(this: &NodeHost, folder: &str) -> Result<(), NodeError>;
     #[wasm_bindgen(method, js_name = ownFolder)]
     fn own_folder(this: &NodeHost) -> String;
 
@@ -56,6 +68,14 @@ extern "C" {
     fn is_directory(this: &Stats) -> bool;
     #[wasm_bindgen(method, getter)]
     fn size(this: &Stats) -> u64;
+
+    type Ended;
+    #[wasm_bindgen(method, getter)]
+    fn status(this: &Ended) -> Option<i32>;
+    #[wasm_bindgen(method, getter)]
+    fn stdout(this: &Ended) -> Vec<u8>;
+    #[wasm_bindgen(method, getter)]
+    fn stderr(this: &Ended) -> Vec<u8>;
 
     type NodeError;
     #[wasm_bindgen(method, getter)]
@@ -144,8 +164,49 @@ impl Host for NodeHost {
         self.run_converter(svg, arguments.iter().copied().map(String::from).collect())
     }
 
+    fn run_git(&self, call: &GitCall) -> io::Result<GitOutput> {
+        let words = call
+            .arguments
+            .iter()
+            .map(|word| word.to_string_lossy().into_owned());
+        let ended = self.spawn_git(
+            &call.folder.to_string_lossy(),
+            words.collect(),
+            call.without_variables.to_vec(),
+            &call.index_file.to_string_lossy(),
+        )?;
+        Ok(GitOutput {
+            succeeded: ended.status() == Some(0),
+            output: ended.stdout(),
+            messages: ended.stderr(),
+        })
+    }
+
+    fn temporary_folder(&self) -> io::Result<Box<dyn AsRef<Path> + '_>> {
+        let path = self.make_temporary_folder()?;
+        Ok(Box::new(TemporaryFolder { host: self, path }))
+    }
+
     fn package_folder(&self) -> Option<PathBuf> {
         Some(self.own_folder().into())
+    }
+}
+
+struct TemporaryFolder<'a> {
+    host: &'a NodeHost,
+    path: String,
+}
+
+impl AsRef<Path> for TemporaryFolder<'_> {
+    fn as_ref(&self) -> &Path {
+        Path::new(&self.path)
+    }
+}
+
+impl Drop for TemporaryFolder<'_> {
+    fn drop(&mut self) {
+        // The folder holds nothing of the author's, so it does no harm if it stays.
+        let _ = self.host.remove_with_contents(&self.path);
     }
 }
 

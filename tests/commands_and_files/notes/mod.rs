@@ -5,6 +5,8 @@ mod adapters;
 mod checking;
 mod cluster_files;
 mod copies;
+#[cfg(unix)]
+mod git;
 mod images;
 mod in_browsers;
 mod live;

@@ -1,7 +1,7 @@
 //! Tests that `notes --out` copies a private file only if the user names it.
 
 use super::{FALSE_CLAIM, Notes, TABLE, story, table};
-use crate::program::{self, stderr, stdout};
+use crate::program::{stderr, stdout};
 
 fn course(files: &[(&str, &str)]) -> Notes {
     let notes = Notes::with("course/a.md", table(TABLE));
@@ -89,32 +89,6 @@ fn a_faulty_draft_or_a_renamed_copy_of_an_exercise_is_private_too() {
     );
     notes.run("course --out out", 0);
     assert_eq!(notes.published(), ["a.md", "chemistry.json"]);
-}
-
-#[test]
-fn all_rules_of_the_repository_count_and_none_from_above_it() {
-    let notes = course(&[
-        (".gitignore", "*.txt"),
-        ("home/.gitconfig", "[include]\n\tpath = more\n"),
-        ("home/more", "[core]\n\texcludesFile = ~/mine\n"),
-        ("home/mine", "*.key"),
-        ("course/.git/config", "[core]\n\tignorecase = true\n"),
-        ("course/.git/info/exclude", "exam.*"),
-        ("course/.gitignore", "/week/*.csv"),
-        ("course/week/a.md", &table(TABLE)),
-        ("course/week/a.key", "1"),
-        ("course/week/a.txt", "2"),
-        ("course/week/exam.pdf", "3"),
-        ("course/week/Grades.CSV", "4"),
-    ]);
-    let output = program::command()
-        .args(["notes", "course/week", "--out", "out"])
-        .current_dir(&notes.0)
-        .env("HOME", notes.0.path().join("home"))
-        .env_remove("GIT_CONFIG_GLOBAL")
-        .output();
-    assert!(output.unwrap().status.success());
-    assert_eq!(notes.published(), ["a.md", "a.txt"]);
 }
 
 #[test]

@@ -120,17 +120,18 @@ impl NotesCopy {
             written: &names,
             originals: &originals,
         };
+        let fates = leftovers.fates(&mut manifest)?;
         // Deleting comes first, because a new folder may need the name of a withdrawn file.
-        let fates = leftovers.tidy(&mut manifest).and_then(|fates| {
+        let written = leftovers.tidy(&fates, &mut manifest).and_then(|()| {
             for (file, checksums) in outdated {
                 file.write_into(host, folder)?;
                 manifest.record_with_origin(&canonical, &file.relative, &checksums, &file.origin);
             }
-            Ok(fates)
+            Ok(())
         });
         // Even after an error, the next run must recognise the files that were written.
         let saved = host.save(&manifest_file, manifest.to_json().as_bytes());
-        fates.and_then(|fates| saved.map(|()| fates))
+        written.and(saved).map(|()| fates)
     }
 
     /// Returns the files' paths within the copy. Fails if a file would replace another of the copy, or one of the

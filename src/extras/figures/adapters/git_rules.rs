@@ -1,156 +1,267 @@
-//! Finds the files that Git ignores. The crate `ignore` matches the patterns. Its own search for the files with those
-//! patterns would find nothing in wasm, so this module reads them through the [`Host`].
+//! Asks the program Git which files it ignores, because only Git knows all its settings and patterns.
+//!
+//! Git lists the files that it does *not* ignore. So if its list and ours differ in another way, a file is left out
+//! rather than published.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::{OsStr, OsString};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
 
-use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use unicode_normalization::UnicodeNormalization as _;
 
+use super::host::{GitCall, GitOutput};
 use super::{AdapterError, Host, PathKind};
 
-/// Files of Git's configuration may include each other in a circle.
-const CONFIGURATION_FILES_MAX: usize = 64;
-
-/// The rules of the folders that were asked about.
+/// Git's answers so far. All paths are absolute, and have no symbolic link before their last name.
 pub(super) struct GitRules<'a> {
     host: &'a dyn Host,
-    by_folder: BTreeMap<PathBuf, FolderRules>,
+    /// Git is started only when a rule could apply, so other notes do not need it.
+    git: Option<Git<'a>>,
+    /// The place of the rules for each folder's entries, if there are rules.
+    tops: BTreeMap<PathBuf, Option<Top>>,
+    listings: BTreeMap<Request, BTreeSet<Vec<u8>>>,
 }
 
-/// The rules for the entries of one folder.
-#[derive(Clone, Default)]
-struct FolderRules {
-    /// The patterns of each file of rules. A later file overrules an earlier one.
-    files: Vec<Rc<Gitignore>>,
-    ignores_case: bool,
+/// The top folder of a repository, or outside one the outermost folder with a `.gitignore`. Such a file counts there
+/// too, because its author means the same files before `git init`, and in a downloaded archive.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Top {
+    folder: PathBuf,
+    is_repository: bool,
+}
+
+/// A request for the files that Git does not ignore.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Request {
+    top: Top,
+    /// The folder below the top that the user has named. Neither it nor a folder around it counts as ignored.
+    root: PathBuf,
+    /// The file or folder below the top that is listed.
+    scope: PathBuf,
 }
 
 impl<'a> GitRules<'a> {
     pub(super) fn new(host: &'a dyn Host) -> Self {
         Self {
             host,
-            by_folder: BTreeMap::new(),
+            git: None,
+            tops: BTreeMap::new(),
+            listings: BTreeMap::new(),
         }
     }
 
-    /// True if a pattern ignores this absolute path itself. The caller asks about the folders around it.
-    pub(super) fn ignores(&mut self, path: &Path, is_folder: bool) -> Result<bool, AdapterError> {
-        let rules = self.rules_around(path)?;
-        let files = rules.files.iter().rev();
-        let mut matches = files.map(|file| file.matched(path, is_folder));
-        let deciding = matches.find(|found| !found.is_none());
-        Ok(deciding.is_some_and(|found| found.is_ignore()))
-    }
-
-    /// Returns the rules of the folder that holds a path. A `.gitignore` counts even outside a repository, because
-    /// its author means the same files before `git init`, and in a downloaded archive.
-    fn rules_around(&mut self, path: &Path) -> Result<FolderRules, AdapterError> {
-        // In wasm, the parent of `C:` is the empty path.
-        let Some(folder) = path.parent().filter(|folder| *folder != Path::new("")) else {
-            return Ok(FolderRules::default());
+    /// True if Git ignores a path below `root`, or a folder between the two. A folder also counts as ignored if all
+    /// its files are. If the path is within `scope`, Git lists all of that at once, for the caller's next questions.
+    pub(super) fn ignores(
+        &mut self,
+        root: &Path,
+        scope: &Path,
+        path: &Path,
+    ) -> Result<bool, AdapterError> {
+        let Some(folder) = path.parent().filter(|_| path != root) else {
+            return Ok(false);
         };
-        if let Some(rules) = self.by_folder.get(folder) {
-            return Ok(rules.clone());
+        let Some(top) = self.top_of(folder)? else {
+            return Ok(false);
+        };
+        // A nested repository has its own rules, but the rules around it may ignore all of it.
+        if top.folder.starts_with(root) && self.ignores(root, scope, &top.folder)? {
+            return Ok(true);
         }
-        let mut rules = if self.host.exists(&folder.join(".git")) {
-            self.rules_of_repository(folder)?
-        } else {
-            self.rules_around(folder)?
+        let below_top = |path: &Path| path.strip_prefix(&top.folder).map_or_default(PathBuf::from);
+        let request = Request {
+            root: below_top(root),
+            scope: below_top(if path.starts_with(scope) { scope } else { path }),
+            top: top.clone(),
         };
-        self.add(&mut rules, folder, &folder.join(".gitignore"))?;
-        self.by_folder.insert(folder.into(), rules.clone());
-        Ok(rules)
-    }
-
-    /// Returns the user's own rules and those of `.git/info/exclude`, for the repository in the folder `top`.
-    fn rules_of_repository(&self, top: &Path) -> Result<FolderRules, AdapterError> {
-        let variable = |name| Some(PathBuf::from(self.host.variable(name)?));
-        let home = variable("HOME").or_else(|| variable("USERPROFILE"));
-        let in_home = |name: &str| Some(home.as_ref()?.join(name));
-        let settings = variable("XDG_CONFIG_HOME").or_else(|| in_home(".config"));
-        let in_settings = |name: &str| Some(settings.as_ref()?.join(name));
-        let git = self.git_folder(top)?;
-
-        let mut configuration = String::new();
-        let path_in = |folder: &Path, value: &str| match value.strip_prefix("~/") {
-            Some(name) => in_home(name),
-            None => Some(folder.join(value)),
-        };
-        let files = [
-            Some("/etc/gitconfig".into()),
-            in_settings("git/config"),
-            variable("GIT_CONFIG_GLOBAL").or_else(|| in_home(".gitconfig")),
-            Some(git.join("config")),
-        ];
-        let mut files: Vec<PathBuf> = files.into_iter().flatten().collect();
-        // An included file counts whatever its condition is, because leaving out too much publishes nothing.
-        for number in 0..CONFIGURATION_FILES_MAX {
-            let Some(file) = files.get(number).cloned() else {
-                break;
+        if !self.listings.contains_key(&request) {
+            let git = match &self.git {
+                Some(git) => git,
+                None => self.git.insert(Git::new(self.host, &top.folder)?),
             };
-            let text = self.text(&file)?;
-            let folder = file.parent().unwrap_or(top);
-            files.extend(values(&text, "path").filter_map(|value| path_in(folder, value)));
-            configuration.extend([&text, "\n"]);
+            self.listings.insert(request.clone(), git.list(&request)?);
         }
-        let mut users_files: Vec<PathBuf> = values(&configuration, "excludesFile")
-            .filter_map(|value| path_in(top, value))
-            .collect();
-        if users_files.is_empty() {
-            users_files.extend(in_settings("git/ignore"));
-        }
-
-        let mut rules = FolderRules {
-            files: Vec::new(),
-            ignores_case: values(&configuration, "ignoreCase").last() == Some("true"),
+        let listed = &self.listings[&request];
+        let is_listed = |path: &Path| has_path(listed, &below_top(path));
+        // On macOS, Git prints “Ü” as one character, although the file's name may have two.
+        let is_listed_composed = || {
+            let composed = PathBuf::from(path.to_string_lossy().nfc().collect::<String>());
+            is_listed(&composed)
+                && self.host.canonical(&composed).ok() == self.host.canonical(path).ok()
         };
-        for file in users_files.into_iter().chain([git.join("info/exclude")]) {
-            self.add(&mut rules, top, &file)?;
-        }
-        Ok(rules)
+        // Git never lists an empty folder.
+        let is_empty = || self.host.names_in(path).is_ok_and(|names| names.is_empty());
+        Ok(!(is_listed(path) || is_listed_composed() || is_empty()))
     }
 
-    /// Returns the folder with a repository's settings. In a submodule or a worktree, `.git` is a file that leads there.
-    fn git_folder(&self, top: &Path) -> Result<PathBuf, AdapterError> {
-        let pointer = self.text(&top.join(".git"))?;
-        let own = top.join(pointer.strip_prefix("gitdir:").unwrap_or(".git").trim());
-        Ok(own.join(self.text(&own.join("commondir"))?.trim()))
-    }
-
-    /// Adds the patterns of a file, which are relative to `folder`.
-    fn add(&self, rules: &mut FolderRules, folder: &Path, file: &Path) -> Result<(), AdapterError> {
-        let invalid = |error| AdapterError::file(file, error);
-        let mut builder = GitignoreBuilder::new(folder);
-        builder
-            .case_insensitive(rules.ignores_case)
-            .map_err(invalid)?;
-        for line in self.text(file)?.lines() {
-            // Git also skips a malformed pattern.
-            let _ = builder.add_line(None, line);
+    fn top_of(&mut self, folder: &Path) -> Result<Option<Top>, AdapterError> {
+        if let Some(top) = self.tops.get(folder) {
+            return Ok(top.clone());
         }
-        rules.files.push(Rc::new(builder.build().map_err(invalid)?));
-        Ok(())
-    }
-
-    /// Reads a file, which counts as empty if it is missing. To skip an unreadable one could publish what it protects.
-    fn text(&self, file: &Path) -> Result<String, AdapterError> {
-        match self.host.inspect(file) {
-            Ok(PathKind::File { .. }) => match self.host.read(file) {
-                Ok(bytes) => Ok(raftarium_input::decode_lossy(&bytes).into_owned()),
-                Err(error) => Err(AdapterError::unread(file, &error)),
-            },
-            _ => Ok(String::new()),
+        let here = |is_repository| Top {
+            folder: folder.into(),
+            is_repository,
+        };
+        let mut top = match folder.parent() {
+            _ if self.host.exists(&folder.join(".git")) => Some(here(true)),
+            // In wasm, the parent of `C:` is the empty path.
+            Some(parent) if parent != Path::new("") => self.top_of(parent)?,
+            _ => None,
+        };
+        let patterns = folder.join(".gitignore");
+        if self.host.exists(&patterns) {
+            refuse_utf_16(self.host, &patterns)?;
+            top.get_or_insert_with(|| here(false));
         }
+        self.tops.insert(folder.into(), top.clone());
+        Ok(top)
     }
 }
 
-/// Returns the values of a setting in Git's configuration, in any section.
-fn values<'a>(configuration: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
-    let settings = configuration
-        .lines()
-        .filter_map(|line| line.split_once('='));
-    settings
-        .filter(move |(key, _)| key.trim().eq_ignore_ascii_case(name))
-        .filter_map(|(_, value)| Some(value.split(['#', ';']).next()?.trim().trim_matches('"')))
+/// True if Git's list has this file, or a file in this folder.
+fn has_path(listed: &BTreeSet<Vec<u8>>, path: &Path) -> bool {
+    let names: Vec<&[u8]> = path.iter().map(OsStr::as_encoded_bytes).collect();
+    let file = names.join(&b'/');
+    let folder = [&file, &b"/"[..]].concat();
+    let next = listed.range(folder.clone()..).next();
+    listed.contains(&file) || next.is_some_and(|name| name.starts_with(&folder))
+}
+
+/// Git finds no pattern in such a file, and says nothing. PowerShell's `>` and `>>` write it.
+fn refuse_utf_16(host: &dyn Host, file: &Path) -> Result<(), AdapterError> {
+    if !matches!(host.inspect(file), Ok(PathKind::File { .. })) {
+        return Ok(());
+    }
+    let bytes = host
+        .read(file)
+        .map_err(|error| AdapterError::unread(file, &error))?;
+    if bytes.contains(&0)
+        || encoding_rs::Encoding::for_bom(&bytes).is_some_and(|(it, _)| it != encoding_rs::UTF_8)
+    {
+        let reason =
+            "Git cannot read UTF-16, so these patterns protect no file; save them as UTF-8";
+        return Err(AdapterError::file(file, reason));
+    }
+    Ok(())
+}
+
+/// The program Git.
+struct Git<'a> {
+    host: &'a dyn Host,
+    /// The variables with which a hook, for example, would lead Git to another repository.
+    local_variables: Vec<String>,
+    /// An empty repository, for notes that have none.
+    temporary: Box<dyn AsRef<Path> + 'a>,
+}
+
+impl<'a> Git<'a> {
+    fn new(host: &'a dyn Host, folder: &Path) -> Result<Self, AdapterError> {
+        let temporary = host.temporary_folder().map_err(|error| {
+            let reason = format!("Git needs a temporary folder, which cannot be made ({error}); choose another with TMPDIR");
+            AdapterError::file(folder, reason)
+        })?;
+        let mut git = Self {
+            host,
+            local_variables: Vec::new(),
+            temporary,
+        };
+        let names = git.run(folder, &["rev-parse".into(), "--local-env-vars".into()])?;
+        git.local_variables = String::from_utf8_lossy(&names)
+            .lines()
+            .map(String::from)
+            .collect();
+        let init = ["init", "--quiet", "--bare", "--template="].map(OsString::from);
+        git.run(folder, &[&init[..], &[git.temporary().into()]].concat())?;
+        Ok(git)
+    }
+
+    fn temporary(&self) -> &Path {
+        (*self.temporary).as_ref()
+    }
+
+    /// Returns the paths below the top that Git does not ignore. A nested repository is one path, which ends with `/`.
+    fn list(&self, request: &Request) -> Result<BTreeSet<Vec<u8>>, AdapterError> {
+        let Request { top, root, scope } = request;
+        // Notes may come in an archive, whose repository must not choose a program to run.
+        let mut options =
+            Vec::from(["-c", "core.fsmonitor=", "--literal-pathspecs"].map(OsString::from));
+        // Inside a repository, these options would skip Git's check that the user owns it.
+        if !top.is_repository {
+            options.extend([
+                "--work-tree=.".into(),
+                "--git-dir".into(),
+                self.temporary().into(),
+            ]);
+        }
+        let run = |words: &[&str], more: &[OsString]| {
+            let words: Vec<OsString> = words.iter().map(OsString::from).collect();
+            self.run(&top.folder, &[&options, &words, more].concat())
+        };
+        for words in [
+            &["rev-parse", "--git-path", "info/exclude"][..],
+            &[
+                "config",
+                "--path",
+                "--default=",
+                "--get",
+                "core.excludesFile",
+            ],
+        ] {
+            let name = run(words, &[])?;
+            refuse_utf_16(
+                self.host,
+                &top.folder.join(String::from_utf8_lossy(&name).trim_end()),
+            )?;
+        }
+
+        let mut more = Vec::new();
+        let mut pattern = String::from("!");
+        for name in root {
+            pattern.push('/');
+            for character in name.to_string_lossy().chars() {
+                if r"\*?[".contains(character) {
+                    pattern.push('\\');
+                }
+                pattern.push(character);
+            }
+            more.extend(["-x".into(), pattern.clone().into()]);
+        }
+        more.extend(["--".into(), Path::new(".").join(scope).into()]);
+        let names = run(&["ls-files", "-z", "--others", "--exclude-standard"], &more)?;
+        Ok(names.split(|&byte| byte == 0).map(Vec::from).collect())
+    }
+
+    /// Returns Git's output. A warning is an error too: Git only warns of a `.gitignore` that it cannot read, and then
+    /// lists the private files.
+    fn run(&self, folder: &Path, arguments: &[OsString]) -> Result<Vec<u8>, AdapterError> {
+        let call = GitCall {
+            folder,
+            arguments,
+            without_variables: &self.local_variables,
+            // Without an index, no file is tracked, so the patterns count for all.
+            index_file: &self.temporary().join("no-index"),
+        };
+        let cause = match self.host.run_git(&call) {
+            Ok(GitOutput {
+                succeeded: true,
+                output,
+                messages,
+            }) if messages.is_empty() => return Ok(output),
+            Ok(GitOutput { messages, .. }) => {
+                let messages = String::from_utf8_lossy(&messages);
+                let words: Vec<&str> = messages.split_whitespace().collect();
+                let words = words.join(" ").replace(char::is_control, " ");
+                format!(
+                    "it failed or warned; mend the cause, until `git status` runs cleanly here: {words}"
+                )
+            }
+            Err(error) if error.kind() == ErrorKind::NotFound => {
+                "it was not found; install Git, and put it on the PATH".into()
+            }
+            Err(error) => format!("it cannot be started ({error}); install Git again"),
+        };
+        let reason = format!("Git must say which files are private, but {cause}");
+        Err(AdapterError::file(folder, reason))
+    }
 }

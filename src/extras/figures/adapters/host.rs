@@ -55,8 +55,36 @@ pub trait Host {
     /// Runs `rsvg-convert` with a picture as its input, and returns its output, unless it is missing or fails.
     fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>>;
 
+    /// Runs `git` to its end, without input.
+    fn run_git(&self, call: &GitCall) -> io::Result<GitOutput>;
+
+    /// Makes an empty folder, which is deleted with its contents when the result is dropped.
+    fn temporary_folder(&self) -> io::Result<Box<dyn AsRef<Path> + '_>>;
+
     /// Returns the folder of the npm package, which has our scripts for browsers. The native program has none.
     fn package_folder(&self) -> Option<PathBuf>;
+}
+
+/// One call of Git.
+pub struct GitCall<'a> {
+    /// The working folder.
+    pub folder: &'a Path,
+    /// The words after `git`.
+    pub arguments: &'a [OsString],
+    /// The variables of the environment that Git must not get.
+    pub without_variables: &'a [String],
+    /// The value of `GIT_INDEX_FILE`.
+    pub index_file: &'a Path,
+}
+
+/// The result of a [`GitCall`].
+pub struct GitOutput {
+    /// True if the exit status is 0.
+    pub succeeded: bool,
+    /// The standard output.
+    pub output: Vec<u8>,
+    /// The standard error.
+    pub messages: Vec<u8>,
 }
 
 /// The thing that a path names.

@@ -59,29 +59,34 @@ pub(super) struct Leftovers<'a> {
 }
 
 impl Leftovers<'_> {
-    /// Deletes the withdrawn files, and removes them from the manifest.
-    pub(super) fn tidy(&self, manifest: &mut CopyManifest) -> Result<Fates, AdapterError> {
+    /// Decides the fate of each leftover, and changes no file yet, because a question to Git may still fail.
+    pub(super) fn fates(&self, manifest: &mut CopyManifest) -> Result<Fates, AdapterError> {
         let mut privacy = PrivacyCheck::new(self.host);
         let mut fates = Fates::default();
         for file in manifest.files().collect::<Vec<_>>() {
             if self.written.contains(file.as_path()) {
                 continue;
             }
-            let target = self.folder.join(&file);
-            if !is_file(self.host, &target)? {
+            if !is_file(self.host, &self.folder.join(&file))? {
                 manifest.forget(&file);
-                continue;
+            } else if let Some(fate) = self.fate_of(&file, manifest, &mut privacy)? {
+                fates.0.entry(fate).or_default().push(file);
             }
-            let Some(fate) = self.fate_of(&file, manifest, &mut privacy)? else {
-                continue;
-            };
-            if fate == Fate::Deleted {
-                self.delete(&target)?;
-                manifest.forget(&file);
-            }
-            fates.0.entry(fate).or_default().push(file);
         }
         Ok(fates)
+    }
+
+    /// Deletes the withdrawn files, and removes them from the manifest.
+    pub(super) fn tidy(
+        &self,
+        fates: &Fates,
+        manifest: &mut CopyManifest,
+    ) -> Result<(), AdapterError> {
+        for file in fates.0.get(&Fate::Deleted).into_iter().flatten() {
+            self.delete(&self.folder.join(file))?;
+            manifest.forget(file);
+        }
+        Ok(())
     }
 
     /// Returns nothing for a file that simply stays.

@@ -47,7 +47,7 @@ mod walk;
 use std::io::{self, Write};
 
 pub use error::AdapterError;
-pub use host::{Host, PathKind};
+pub use host::{GitCall, GitOutput, Host, PathKind};
 
 /// The result of checking notes whose blocks could all be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use super::cluster_files::reveals_solution;
 use super::git_rules::GitRules;
-use super::{AdapterError, Host, PathKind};
+use super::{AdapterError, Host};
 
 /// The reason why a file or a folder is private.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,7 +42,7 @@ pub(super) struct LeftOut {
     pub(super) privacy: Privacy,
 }
 
-/// Tests paths, and remembers Git's rules between the tests.
+/// Tests paths, and remembers Git's answers between the tests.
 pub(super) struct PrivacyCheck<'a> {
     host: &'a dyn Host,
     git: GitRules<'a>,
@@ -60,47 +60,71 @@ impl<'a> PrivacyCheck<'a> {
         root: &Path,
         path: &Path,
     ) -> Result<Option<Privacy>, AdapterError> {
+        self.check(root, path, path)
+    }
+
+    /// Like [`within`](Self::within), for a caller that asks about every path below the root. Git then lists them at once.
+    pub(super) fn during_walk(
+        &mut self,
+        root: &Path,
+        path: &Path,
+    ) -> Result<Option<Privacy>, AdapterError> {
+        self.check(root, root, path)
+    }
+
+    fn check(
+        &mut self,
+        root: &Path,
+        scope: &Path,
+        path: &Path,
+    ) -> Result<Option<Privacy>, AdapterError> {
         let unread = |error| AdapterError::unread(path, &error);
-        let is_folder = self.host.inspect(path).map_err(unread)? == PathKind::Folder;
         let real_root = self.host.canonical(root).map_err(unread)?;
-        let spelled = path.strip_prefix(root).unwrap_or(path);
-        if let Some(privacy) = self.along(&real_root, spelled, is_folder)? {
+        let below_root = |path: &Path| -> PathBuf {
+            real_root
+                .iter()
+                .chain(path.strip_prefix(root).unwrap_or(path))
+                .collect()
+        };
+        let scope = below_root(scope);
+        let spelled = below_root(path);
+        if let Some(privacy) = self.by_names(&real_root, &spelled) {
             return Ok(Some(privacy));
         }
+        // Git does not look through a link, so it is asked about the first link on the way, and then about the target.
+        let has_link = |path: &&Path| self.host.canonical(path).is_ok_and(|real| real != *path);
+        let first_link = spelled.ancestors().take_while(has_link).last();
+        if self
+            .git
+            .ignores(&real_root, &scope, first_link.unwrap_or(&spelled))?
+        {
+            return Ok(Some(Privacy::Ignored));
+        }
         let target = self.host.canonical(path).map_err(unread)?;
-        let is_public = match target.strip_prefix(&real_root) {
-            Ok(real) => real == spelled || self.along(&real_root, real, is_folder)?.is_none(),
-            Err(_) => false,
-        };
+        let is_public = target == spelled
+            || target.starts_with(&real_root)
+                && self.by_names(&real_root, &target).is_none()
+                && !self.git.ignores(&real_root, &scope, &target)?;
         Ok((!is_public).then_some(Privacy::Linked))
     }
 
-    /// Tests each folder on the way from `root` to `relative`, and then its end.
-    fn along(
-        &mut self,
-        root: &Path,
-        relative: &Path,
-        is_folder: bool,
-    ) -> Result<Option<Privacy>, AdapterError> {
-        let end = root.join(relative);
+    /// Tests each folder on the way from `root` to `end`, and then that end.
+    fn by_names(&self, root: &Path, end: &Path) -> Option<Privacy> {
         let mut path = root.to_owned();
-        for name in relative {
+        for name in end.strip_prefix(root).unwrap_or(end) {
             path.push(name);
             if name.as_encoded_bytes().starts_with(b".") {
-                return Ok(Some(Privacy::Hidden));
-            }
-            if self.git.ignores(&path, is_folder || path != end)? {
-                return Ok(Some(Privacy::Ignored));
+                return Some(Privacy::Hidden);
             }
             if name.as_encoded_bytes().ends_with(b"~") {
-                return Ok(Some(Privacy::Backup));
+                return Some(Privacy::Backup);
             }
             // Copies have names such as `sheet.json.bak`.
             let is_json = name.to_string_lossy().to_lowercase().contains(".json");
             if is_json && reveals_solution(self.host, &path) {
-                return Ok(Some(Privacy::Solution));
+                return Some(Privacy::Solution);
             }
         }
-        Ok(None)
+        None
     }
 }

@@ -86,7 +86,7 @@ impl<'a> FolderWalk<'a> {
             Err(error) => return Err(AdapterError::unread(path, &error)),
         };
         if let Some(check) = &mut self.privacy
-            && let Some(privacy) = check.within(root, path)?
+            && let Some(privacy) = check.during_walk(root, path)?
         {
             // Git often ignores the copy itself, which the author does not miss.
             if !self.host.exists(&path.join(MANIFEST)) {

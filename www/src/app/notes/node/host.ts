@@ -3,16 +3,19 @@ import { spawnSync } from "node:child_process";
 import {
   closeSync,
   mkdirSync,
+  mkdtempSync,
   openSync,
   readdirSync,
   readSync,
   realpathSync,
   rmdirSync,
+  rmSync,
   statSync,
   unlinkSync,
   writeSync,
 } from "node:fs";
-import { dirname, sep } from "node:path";
+import { tmpdir } from "node:os";
+import { dirname, join, sep } from "node:path";
 import { env } from "node:process";
 import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
@@ -43,6 +46,17 @@ export const HOST = {
     });
     return status === 0 ? stdout : undefined;
   },
+  spawnGit(cwd: string, words: string[], withoutVariables: string[], indexFile: string) {
+    const kept = Object.entries(env).filter(([name]) => !withoutVariables.includes(name));
+    const variables = { ...Object.fromEntries(kept), GIT_INDEX_FILE: indexFile };
+    const ended = spawnSync("git", words, { cwd, env: variables, maxBuffer: Infinity });
+    if (ended.error) {
+      throw ended.error;
+    }
+    return ended;
+  },
+  makeTemporaryFolder: () => withSlashes(mkdtempSync(join(tmpdir(), "raftarium-"))),
+  removeWithContents: (folder: string) => rmSync(folder, { recursive: true }),
   ownFolder: () => withSlashes(dirname(fileURLToPath(import.meta.url))),
 };
 
