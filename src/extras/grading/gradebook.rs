@@ -531,10 +531,15 @@ fn names(students: &[&GradedStudent]) -> String {
     format!("{} ({}{more})", students.len(), names.join("; "))
 }
 
-/// True if a spreadsheet could run a value as a formula that calls something, or a terminal could act on it.
+/// True if a spreadsheet could run a value as a formula, or a terminal could act on it. A signed number is no formula,
+/// and neither is the hyphen that Moodle writes into an empty cell.
 fn is_harmful(value: &str) -> bool {
+    let trimmed = value.trim();
+    let mut after_signs = trimmed.trim_start_matches(['+', '-']).chars();
+    let is_number =
+        after_signs.all(|character| character.is_ascii_digit() || ".,% ".contains(character));
     value.contains(|character: char| character.is_control() && !"\t\r\n".contains(character))
-        || value.contains(char::is_alphabetic) && no_formula(value) != printed(value)
+        || !is_number && no_formula(trimmed) != printed(trimmed)
 }
 
 /// Escapes a value for a CSV cell, so that a spreadsheet neither runs it as a formula nor splits it into

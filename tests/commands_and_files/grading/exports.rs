@@ -222,6 +222,36 @@ fn a_students_formula_or_escape_is_not_written_back() {
 }
 
 #[test]
+fn a_students_formula_needs_no_letter_but_a_signed_number_is_none() {
+    for (typed, written) in [
+        ("=1+1", "'=1+1"),
+        ("=5", "'=5"),
+        ("-1+1", "'-1+1"),
+        ("-", "-"),
+        ("-2.5", "-2.5"),
+        ("+3", "+3"),
+    ] {
+        let table = worksheet(&[
+            ["Ann", "", "", &solution(7_100_000)],
+            ["Bob", "", "", typed],
+        ]);
+        let gradebook = grade(&[("a.csv", &table)]).gradebook();
+        assert!(gradebook.ends_with(&format!(",{written}\n")), "{gradebook}");
+    }
+}
+
+#[test]
+fn the_formulas_of_the_teachers_class_list_stay() {
+    let list = "Name,Student number,Bonus,Total\nAnn,7100000,=1+1,=C2*2\n";
+    let form = format!(
+        "Name,Student number,Code\nAnn,7100000,{}\n",
+        solution(7_100_000)
+    );
+    let written = grade(&[("list.csv", list), ("form.csv", &form)]).gradebook();
+    assert!(written.contains("Ann,7100000,=1+1,=C2*2,"), "{written}");
+}
+
+#[test]
 fn a_huge_answer_costs_only_its_own_row() {
     let padding = "a,\"\"\n".repeat(60_000);
     let [anns, bobs] =

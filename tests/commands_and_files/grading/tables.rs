@@ -20,7 +20,7 @@ fn a_table_comes_back_with_nothing_but_the_points_changed() {
                     "Name|Student number|Points|\"1. Your code\"|Seen".to_owned(),
                     format!("Dan| 7100003 |{}||-", points[0]),
                     format!(
-                        "\"Lee, \"\"Ann\"\"; B\"|07100000|{}|\"Here:\n{anns}.\nBye\"|=1+1",
+                        "\"Lee, \"\"Ann\"\"; B\"|07100000|{}|\"Here:\n{anns}.\nBye\"|-1.5",
                         points[1]
                     ),
                     format!("Bob|7100001|{}|{bobs}|", points[2]),
