@@ -26,7 +26,8 @@ const OTHER_PICTURES: [&str; 9] = [
 // The flag `--force`, which every command with an output file has. Clap would print a doc comment in their help.
 #[derive(clap::Args, Clone, Copy, Debug, Default)]
 pub(super) struct Force {
-    /// Let an output replace a file that you have written or edited. Inputs stay protected.
+    /// Let an output replace a file that you have written or edited. Inputs stay protected. An earlier report, case
+    /// or trace is replaced without this option, even if you have edited it.
     #[arg(long)]
     force: bool,
 }

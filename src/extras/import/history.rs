@@ -257,8 +257,5 @@ fn may_be_garbled(text: &str, read: &Transcript) -> bool {
             .flatten();
         return events.any(|event| has_signs(event.value));
     }
-    match text.trim_end().rsplit_once('\n') {
-        Some((complete, _)) if read.is_cut_off => has_signs(complete),
-        _ => has_signs(text),
-    }
+    has_signs(&text[..read.complete_bytes])
 }

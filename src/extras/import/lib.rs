@@ -16,6 +16,7 @@
 
 mod advice;
 mod beside;
+mod choice;
 mod dialects;
 mod draft;
 mod etcd;
@@ -35,6 +36,7 @@ mod traffic;
 
 use std::fmt;
 
+use choice::SkippedRuns;
 use draft::Draft;
 pub use raftarium_history::Initial;
 use raftarium_judge::fields;
@@ -157,13 +159,17 @@ pub fn recognise(files: &[File]) -> Result<Recognised, ImportError> {
 /// Returns an [`ImportError`] if the files are empty, too long, not recognised or damaged.
 pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, ImportError> {
     let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
+    let paths = with_slashes(&names);
+    let skipped = choice::latest(&paths).map(|folder| SkippedRuns::beside(folder, &paths));
+    let skipped = skipped.transpose()?;
     let chosen = files.iter().zip(wanted(&names));
     let chosen: Vec<&File> = chosen.filter_map(|(it, is)| is.then_some(it)).collect();
+    let names: Vec<&str> = chosen.iter().map(|file| &*file.name).collect();
     if chosen.iter().map(|it| it.bytes.len()).sum::<usize>() > BYTES_MAX {
         return Err(ImportError::TooLong);
     }
-    if files.iter().all(|it| it.bytes.trim_ascii().is_empty()) {
-        return Err(match files {
+    if chosen.iter().all(|it| it.bytes.trim_ascii().is_empty()) {
+        return Err(match chosen[..] {
             [page] if page.name.contains("porcupine-") => ImportError::Unreadable {
                 file: page.name.clone(),
                 cause: "it is empty: the tester ended before it had written the page; give the output of `go test` instead".into(),
@@ -202,6 +208,9 @@ pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, I
             && let Some(doubt) = doubt_about_unread(texts)
         {
             (run.undecided, run.why_undecided) = (true, Some(doubt));
+        }
+        if let Some(skipped) = skipped {
+            skipped.report(run);
         }
         return Ok(recognised);
     }
@@ -262,12 +271,16 @@ fn check_size(texts: &[Text]) -> Result<(), ImportError> {
 }
 
 /// Returns, for each path, true if [`read`] would use the file. In a Maelstrom store with many runs, only the
-/// latest run is used.
+/// latest run is used. Pass the other files to [`read`] too, without their bytes, so that it can count their runs.
 pub fn wanted(names: &[&str]) -> Vec<bool> {
-    let names: Vec<String> = names.iter().map(|it| it.replace('\\', "/")).collect();
-    let latest = maelstrom::latest(&names);
-    let is_wanted = |name: &String| latest.is_none_or(|folder| maelstrom::belongs(name, folder));
+    let names = with_slashes(names);
+    let latest = choice::latest(&names);
+    let is_wanted = |name: &String| latest.is_none_or(|folder| choice::belongs(name, folder));
     names.iter().map(is_wanted).collect()
+}
+
+fn with_slashes(names: &[&str]) -> Vec<String> {
+    names.iter().map(|it| it.replace('\\', "/")).collect()
 }
 
 /// The result of a reader. It is `Ok(None)` if the files are not in the reader's format.

@@ -28,7 +28,14 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let Some(text) = texts.iter().find(is_trace) else {
         return Ok(None);
     };
-    text.check_encoding()?;
+    // An interrupted export may end within a character, which was decoded as the replacement character.
+    let body = text
+        .body
+        .strip_suffix(char::REPLACEMENT_CHARACTER)
+        .unwrap_or(&text.body);
+    if body.contains([char::REPLACEMENT_CHARACTER, '\0']) {
+        text.check_encoding()?;
+    }
     let mut trace = Trace {
         draft: Draft::new(Form::Trace, [text]),
         in_flight: BTreeMap::new(),
@@ -36,7 +43,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         processes: BTreeMap::new(),
         heard: BTreeMap::new(),
     };
-    let lines = (1..).zip(text.body.lines());
+    let lines = (1..).zip(body.lines());
     let mut lines = lines
         .filter(|(_, it)| !it.trim().is_empty())
         .enumerate()
@@ -48,7 +55,12 @@ pub(super) fn read(texts: &[Text]) -> Reading {
             }
             Ok(head) if place == 0 => trace.head(&head),
             Ok(happening) => trace.happening(&happening),
-            Err(_) if place > 0 && lines.peek().is_none() => {
+            Err(error)
+                if place > 0
+                    && lines.peek().is_none()
+                    && line.starts_with('{')
+                    && error.is_eof() =>
+            {
                 trace.draft.note("The last line is cut off, and left out.");
                 break;
             }

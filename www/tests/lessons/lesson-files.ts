@@ -14,7 +14,7 @@ const read = (path: string) => JSON.parse(readFileSync(new URL(path, LESSONS), "
 /** The ten lessons and the exam. */
 export const CHAPTERS: readonly Chapter[] = readdirSync(new URL("chapters", LESSONS))
   .sort()
-  .map((name) => read(`course/${name}`));
+  .map((name) => read(`chapters/${name}`));
 
 export interface CourseTask extends Stop {
   readonly address: string;

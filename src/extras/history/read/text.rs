@@ -18,6 +18,8 @@ pub(super) struct Text<R> {
     pub(super) whole: bool,
     /// The location in the text of the next unconsumed byte.
     pub(super) place: Place,
+    /// The offset of the first byte after the last event that was taken. In a text of lines, it is that of the line.
+    pub(super) taken_bytes: usize,
     around: Around,
     event_bytes_max: usize,
 }
@@ -44,6 +46,7 @@ impl<R: Read> Text<R> {
                 column: 1,
                 ..Place::default()
             },
+            taken_bytes: 0,
             around: Around::None,
             event_bytes_max,
         }
@@ -264,6 +267,7 @@ impl<R: Read> Text<R> {
     pub(super) fn pass_event(&mut self, length: usize) {
         self.place.last_line = self.place.line;
         self.advance(length);
+        self.taken_bytes = self.place.offset;
     }
 
     /// Adds the line and column to an error in the next event.

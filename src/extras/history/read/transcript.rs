@@ -12,8 +12,8 @@ use crate::History;
 pub struct ReadOptions {
     /// True if the text was [converted](super::to_json) from a table.
     pub is_table: bool,
-    /// If true, a malformed last line that does not end with a bracket is ignored. An interrupted run leaves
-    /// such a line.
+    /// If true, a malformed last line is ignored if it begins like an event, and does not end with a bracket. An
+    /// interrupted run leaves such a line.
     pub may_be_cut_off: bool,
 }
 
@@ -70,6 +70,8 @@ pub struct Transcript<'a> {
     /// True if the last line of the text was [cut off](ReadOptions::may_be_cut_off), and was therefore left
     /// out of the history.
     pub is_cut_off: bool,
+    /// The number of bytes before the event that is cut off, or the length of the text if none is.
+    pub complete_bytes: usize,
     /// The syntax error after which the rest of the text was not read.
     pub unread: Option<String>,
 }
@@ -109,15 +111,23 @@ impl<'a> Transcript<'a> {
             Ok(())
         };
         let read = source.begin().and_then(|()| source.events(&mut take));
-        let is_cut = |error: &HistoryError| options.may_be_cut_off && is_in_cut_line(error, text);
+        let may_be_cut_off = options.may_be_cut_off
+            && begins_like_event(&text[source.taken_bytes..], source.place.form);
+        let is_cut = |error: &HistoryError| may_be_cut_off && is_in_cut_line(error, text);
         let unread = read
             .as_ref()
             .err()
             .filter(|error| !is_cut(error))
             .map(ToString::to_string);
         let error = first_error.or(read.err());
+        let is_cut_off = error.as_ref().is_some_and(is_cut);
         let mut transcript = Self {
-            is_cut_off: error.as_ref().is_some_and(is_cut),
+            is_cut_off,
+            complete_bytes: if is_cut_off {
+                source.taken_bytes
+            } else {
+                text.len()
+            },
             history: error
                 .filter(|error| !is_cut(error))
                 .map_or_else(|| reader.history(), Err),
@@ -181,6 +191,22 @@ fn event<'a>(text: &'a str, written: &Written) -> Option<Stamped<'a>> {
 
 fn bare(word: &str) -> &str {
     word.trim_matches('"').trim_start_matches(':')
+}
+
+/// True if the text after the last complete event could be the beginning of another. Any other text may hide events,
+/// as it does if a program has appended them in another encoding.
+fn begins_like_event(rest: &str, form: Form) -> bool {
+    // A character that is cut in two was decoded as the replacement character.
+    let rest = rest
+        .strip_suffix(char::REPLACEMENT_CHARACTER)
+        .unwrap_or(rest);
+    let rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == ',');
+    match form {
+        // The reader skips each line that does not begin like an event.
+        Form::Line => true,
+        Form::Json => rest.is_empty() || rest.starts_with('{'),
+        Form::Edn => rest.is_empty() || rest.starts_with(['{', '#']),
+    }
 }
 
 /// True if the error is in the last line, that line is not the only one, and it does not end with a bracket.

@@ -16,8 +16,6 @@ mod network;
 mod sightings;
 mod verdict;
 
-use std::collections::BTreeSet;
-
 use clients::Clients;
 use network::{Account, Network, NodeLog};
 use raftarium_history::Transcript;
@@ -29,46 +27,6 @@ use super::history::Calls;
 use super::text::{Text, start};
 use super::traffic::End;
 use super::{Form, Reading, dialects, time};
-
-/// Returns the folder of the latest run among these paths, with a trailing `/`. Runs are named by their time.
-pub(super) fn latest(names: &[String]) -> Option<&str> {
-    let marks = names.iter().filter_map(|it| {
-        it.strip_suffix("jepsen.log")
-            .or(it.strip_suffix("history.edn"))
-    });
-    let folders = marks.filter(|it| it.is_empty() || it.ends_with('/'));
-    let latest = folders.max_by_key(|it| {
-        // Prefer a run's own folder to `latest` or `current`. In a store that was zipped or copied, these
-        // links have become folders.
-        let name = it.rsplit('/').nth(1);
-        let is_link = matches!(name, Some("latest" | "current"));
-        (!it.contains("independent/"), !is_link, name)
-    });
-    // If no folder has either file, choose among several runs by their `net-journal` folders. A run that
-    // crashed has no history, and many repositories ignore log files.
-    latest.or_else(|| {
-        let folders = names
-            .iter()
-            .filter_map(|it| Some(&it[..=it.find("/net-journal/")?]));
-        let folders: BTreeSet<_> = folders.map(|it| (it.rsplit('/').nth(1), it)).collect();
-        folders
-            .last()
-            .filter(|_| folders.len() > 1)
-            .map(|&(_, folder)| folder)
-    })
-}
-
-/// True if a file of a store is in this run's folder, and is useful for the import.
-pub(super) fn belongs(name: &str, folder: &str) -> bool {
-    let is_spare = |it: &str| {
-        it.starts_with("independent/")
-            || matches!(it, "test.fressian" | "test.jepsen")
-            || [".png", "timeline.html"]
-                .iter()
-                .any(|end| it.ends_with(end))
-    };
-    name.strip_prefix(folder).is_some_and(|it| !is_spare(it))
-}
 
 pub(super) fn read(texts: &[Text]) -> Reading {
     let log = texts

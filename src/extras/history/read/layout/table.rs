@@ -10,7 +10,7 @@ use serde_json::value::RawValue;
 use super::malformed;
 use super::wrapper::is_operation;
 use crate::Value;
-use crate::read::rows::{is_key_field, is_value_field};
+use crate::read::rows::{is_key_field, is_time_field, is_value_field};
 use crate::read::{HistoryError, Rows, offset};
 
 /// The maximum number of lines before the header, such as a title, a comment or Excel's `sep=;`.
@@ -96,6 +96,7 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
     };
     let values_are_texts =
         has_cell(|cell| cell.eq_ignore_ascii_case("append")) && !has_cell(is_list);
+    let has_decimal_commas = has_decimal_commas(table, &header);
     let (mut json, mut line) = ("\n".repeat(title_lines), title_lines + 1);
     let mut counted = 0;
     let mut truths = Truths::default();
@@ -136,6 +137,13 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
             if is_key_field(name) || (is_value_field(name) && !values_are_texts) {
                 truths.add(cell).map_err(|cause| malformed(line, cause))?;
             }
+            if !has_decimal_commas && may_have_thousands(cell) && is_time_field(name) {
+                let (whole, decimal) = (cell.replace(',', ""), cell.replace(',', "."));
+                let cause = format!(
+                    "`{name}` is `{cell}`, whose comma may separate thousands; write `{whole}` or `{decimal}`"
+                );
+                return Err(malformed(line, cause));
+            }
         }
         let fields = fields.map(|(name, cell)| {
             field(name, &typed(name, cell, header.delimiter, values_are_texts))
@@ -143,6 +151,33 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
         json.push_str(&object(fields));
     }
     Ok(json)
+}
+
+/// True if the table has semicolons, or a time such as `1,5`, whose comma cannot separate thousands.
+fn has_decimal_commas(table: &str, header: &Header) -> bool {
+    let is_decimal = |(name, cell): (&String, &str)| {
+        cell.contains(',')
+            && !may_have_thousands(cell)
+            && is_time_field(name)
+            && number(name, cell, header.delimiter).is_some()
+    };
+    let mut records = records(table, header.delimiter).flatten();
+    header.delimiter == b';'
+        || records.any(|record| header.names.iter().zip(&record).any(is_decimal))
+}
+
+/// True for `1,100` and `999,000`, but not for `0,100`, `1,10` or `1000,100`.
+fn may_have_thousands(cell: &str) -> bool {
+    cell.split_once(',').is_some_and(|(first, rest)| {
+        let has_only_digits = first
+            .bytes()
+            .chain(rest.bytes())
+            .all(|byte| byte.is_ascii_digit());
+        has_only_digits
+            && (1..=3).contains(&first.len())
+            && !first.starts_with('0')
+            && rest.len() == 3
+    })
 }
 
 /// The first spellings of true and of false among a table's keys and values.

@@ -12,7 +12,7 @@ use super::scan::{Found, Syntax};
 use super::{HistoryError, Place, ReadError, Text, check_limits};
 use crate::{Answer, Completion, History, Initial, Operation, Record, Value};
 use row::{Call, Row, Spelling};
-pub(super) use row::{is_key_field, is_value_field};
+pub(super) use row::{is_key_field, is_time_field, is_value_field};
 
 /// The rows of one or more files. They may be in any order, so all are held until the last is read.
 #[derive(Default)]

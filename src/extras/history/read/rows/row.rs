@@ -421,6 +421,17 @@ fn time_name(name: &str) -> Option<&str> {
     stems.find(|it| is_among(it, START) || is_among(it, END))
 }
 
+/// True if a field of this name may hold the start or the end.
+pub(in crate::read) fn is_time_field(name: &str) -> bool {
+    let plain = plain(name);
+    let without_unit = UNITS_NS
+        .iter()
+        .filter_map(|(unit, _)| plain.strip_suffix(unit));
+    without_unit
+        .chain([&*plain])
+        .any(|stem| time_name(stem).is_some())
+}
+
 /// True if a field of this name holds the key.
 pub(in crate::read) fn is_key_field(name: &str) -> bool {
     is_among(&plain(name), KEY)

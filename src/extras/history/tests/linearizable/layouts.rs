@@ -80,6 +80,25 @@ fn cells_keep_the_differences_between_values() {
 }
 
 #[test]
+fn a_time_with_a_comma_is_read_only_if_that_must_be_a_decimal_comma() {
+    let table = |first_end: &str, separator: &str| {
+        format!("client|op|key|value|Start (ms)|End (ms)\n1|put|x|a|0|\"{first_end}\"\n2|get|x||\"1,100\"|\"1,200\"")
+            .replace('|', separator)
+    };
+    for separator in [",", "\t"] {
+        let error = refusal(table("200", separator));
+        for part in ["line 3", "start_ms", "1,100", "1100", "1.100"] {
+            assert!(error.contains(part), "{error}");
+        }
+        // The get begins at 1.1 ms.
+        assert_eq!(wrong_line(&read(table("1,5", separator))), None);
+        assert_eq!(wrong_line(&read(table("0,500", separator))), Some(3));
+        assert_eq!(wrong_line(&read(table("1234,500", separator))), None);
+    }
+    assert_eq!(wrong_line(&read(table("200", ";"))), None);
+}
+
+#[test]
 fn numbers_in_a_table_are_equal_if_they_are_equal_in_json() {
     for (written, seen, is_equal) in [
         ("1", "1.0", true),

@@ -125,10 +125,13 @@ fn the_latest_run_of_a_store_is_read() {
         ]
         .map(|it| file(it, "{:process 0 :type :invoke :f :read}")),
     );
-    assert_eq!(
-        read_all(Form::Maelstrom, &files),
-        read_all(Form::Maelstrom, &store(&[]))
+    let mut run = read_all(Form::Maelstrom, &files);
+    let note = run.notes.pop().expect("it names the run");
+    assert!(
+        note.contains("lin-kv/2026") && note.contains("2 other runs"),
+        "{note}"
     );
+    assert_eq!(run, read_all(Form::Maelstrom, &store(&[])));
 }
 
 #[test]

@@ -158,8 +158,9 @@ async function read({ files, initial }: ReadRequest): Promise<string> {
   if (initial) {
     logs.initial(initial);
   }
-  for (const { name, file } of files.filter((_, place) => wanted[place])) {
-    logs.add(name, new Uint8Array(await file.arrayBuffer()));
+  for (const [place, { name, file }] of files.entries()) {
+    // The importer counts the skipped runs by their files' names.
+    logs.add(name, wanted[place] ? new Uint8Array(await file.arrayBuffer()) : new Uint8Array());
   }
   return logs.read();
 }
