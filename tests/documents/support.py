@@ -14,7 +14,9 @@ REPOSITORY = Path(__file__).resolve().parents[2]
 
 CAPTIONS = ["Alpha", "Beta", "Gamma"]
 STORY = "replicas: A B C\nA wins\n> Alpha\nB crashes\n> Beta\nB restarts\n> Gamma\n"
-FIGURE_8 = (REPOSITORY / "src/extras/figures/story/examples/figure-8.txt").read_text(encoding="utf-8")
+FIGURE_8 = (REPOSITORY / "src/extras/figures/story/examples/figure-8.txt").read_text(
+    encoding="utf-8"
+)
 MARKUP = r"50% of next_index & \input{x}"
 
 
