@@ -3,7 +3,7 @@
 //! To add a test, add it to the file of its stage. `setup` makes the situation, and `then` tests the rule. Raft's rules
 //! and the answers are checked throughout, so many tests need no expectation of their own. Until `RunTimers`, no
 //! follower times out unless the test lets it. A test comes after the tests of the rules that its setup relies on.
-//! Give it a planted bug in `tests/planted.rs`. Never change the run of an existing test, because `--test` repeats it.
+//! Give it a planted bug in `tests/runs/stages/planted.rs`. Never change the run of an existing test, because `--test` repeats it.
 
 mod clients;
 mod disk;
