@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use raftarium_input::plain::counted;
+use raftarium_input::time::wall;
 use raftarium_judge::Run;
 
 use super::{ImportError, passes};
 
 /// A folder that holds one of these files is a run.
-const MARKS: [&str; 6] = [
+const MARKS: [&str; 7] = [
+    "results.edn",
     "jepsen.log",
     "history.edn",
     "history.txt",
@@ -68,7 +70,7 @@ impl<'a> SkippedRuns<'a> {
             }
         ));
         let newest = time_of(self.chosen);
-        let is_older = |folder: &&str| time_of(folder).is_some_and(|time| Some(time) <= newest);
+        let is_older = |folder: &&str| time_of(folder).is_some_and(|time| Some(time) < newest);
         if passes(run) && !self.others.iter().all(is_older) {
             run.undecided = true;
             run.why_undecided = Some(
@@ -88,7 +90,12 @@ pub(super) fn latest(names: &[String]) -> Option<&str> {
     let latest = folders.max_by_key(|it| {
         // Prefer a run's own folder to `latest` or `current`. In a store that was zipped or copied, these
         // links have become folders.
-        (!it.contains("independent/"), !is_link(it), name_of(it))
+        (
+            !it.contains("independent/"),
+            !is_link(it),
+            time_of(it),
+            name_of(it),
+        )
     });
     // If no folder has either file, choose among several runs by their `net-journal` folders. A run that
     // crashed has no history, and many repositories ignore log files.
@@ -133,13 +140,21 @@ fn is_link(folder: &str) -> bool {
     matches!(name_of(folder), Some("latest" | "current"))
 }
 
-/// Returns the digits of the date and the time with which a folder's name begins, as `20260102T090000.000Z` does.
-fn time_of(folder: &str) -> Option<String> {
-    let name = name_of(folder)?.replace(['-', ':', '.'], "");
-    let (date, rest) = name.split_once(['T', '_', ' '])?;
-    let time: String = rest.chars().take_while(char::is_ascii_digit).collect();
-    let is_date = date.len() == 8 && date.bytes().all(|byte| byte.is_ascii_digit());
-    (is_date && time.len() >= 6).then(|| format!("{date}{time}"))
+/// Returns the time with which a folder's name begins, as `20260102T090000.000+0100` does, in microseconds.
+fn time_of(folder: &str) -> Option<u64> {
+    // The reader of logs knows dates and time zones, if they have these separators.
+    let mut rest = name_of(folder)?;
+    let mut stamp = String::new();
+    for (separator, length) in [("", 4), ("-", 2), ("-", 2), ("T", 2), (":", 2), (":", 2)] {
+        let part = rest.trim_start_matches(['-', ':', 'T', '_', ' ']);
+        let (digits, after) = part.split_at_checked(length)?;
+        if !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+            return None;
+        }
+        stamp.extend([separator, digits]);
+        rest = after;
+    }
+    Some(wall(&(stamp + rest))?.value)
 }
 
 fn shown(folder: &str) -> &str {

@@ -123,6 +123,18 @@ fn skipped_runs_are_counted_and_allow_a_pass_only_if_they_are_older() {
         (&["seed-2", "seed-1"], 9, 1, "1 other run "),
         (&["seed-2", "latest"], 3, 3, "1 other run "),
         (&[NEW, OLD, "latest", "current"], 3, 0, "1 other run "),
+        (
+            &["20260101T090000.000Z", "20260101T100000.000+0200"],
+            3,
+            0,
+            "1 other run ",
+        ),
+        (
+            &["20260101T090000-seed2", "20260101T090000-seed10"],
+            3,
+            3,
+            "1 other run ",
+        ),
         (&[NEW, OLD], 9, 1, "1 other run "),
         (&[NEW, OLD, "1-kept"], 3, 3, "2 other runs"),
     ] {
@@ -192,6 +204,7 @@ fn a_damaged_history_is_refused_and_only_import_skips_an_event_that_is_cut_off()
     let write = operation("write", "x", "1");
     let wrong = operation("read", "x", "77");
     let damaged = operation("write", "<", "1") + &operation("read", ">", "1");
+    let lines = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n";
     let cut = format!("{write}{{\"process\":0,\"ty");
     for (about, bytes, by_import, by_linearizable) in [
         ("intact", utf_16(&(write.clone() + &wrong)), 1, 1),
@@ -214,6 +227,23 @@ fn a_damaged_history_is_refused_and_only_import_skips_an_event_that_is_cut_off()
             2,
             2,
         ),
+        (
+            "UTF-8 appended to a cut event",
+            [utf_16(&format!("{write}{{")), wrong.clone().into()].concat(),
+            2,
+            2,
+        ),
+        (
+            "UTF-8 appended to lines",
+            [
+                &utf_16(lines)[..],
+                b"0\t:invoke\t:read\tnil\n0\t:ok\t:read\t777\n",
+            ]
+            .concat(),
+            2,
+            2,
+        ),
+        ("cut lines", format!("{lines}1\t:in").into(), 0, 2),
         ("other words", format!("{write}read x: 77").into(), 2, 2),
         ("cut", utf_16(&cut), 0, 2),
         (

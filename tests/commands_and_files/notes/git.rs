@@ -162,12 +162,13 @@ fn the_copy_is_unchanged_if_git_cannot_apply_the_rules() {
         ("course/week/.gitignore", "UTF-8"),
         ("course/.git/info/exclude", "UTF-8"),
         ("home/mine", "UTF-8"),
+        ("home/.config/git/ignore", "UTF-8"),
+        ("work tree", "core.worktree"),
     ] {
-        let notes = Notes::in_repository(&[
-            ("course/old.txt", "1"),
-            ("home/.gitconfig", "[core]\nexcludesFile = ~/mine"),
-            ("rules", "*.key"),
-        ]);
+        let notes = Notes::in_repository(&[("course/old.txt", "1"), ("rules", "*.key")]);
+        if cause == "home/mine" {
+            notes.write("home/.gitconfig", "[core]\nexcludesFile = ~/mine");
+        }
         notes.copy("course", &[], 0);
         let before = files_in(&notes.path("out"));
         notes.remove("course/old.txt");
@@ -175,6 +176,7 @@ fn the_copy_is_unchanged_if_git_cannot_apply_the_rules() {
         match cause {
             "missing" => {}
             "settings" => notes.write("course/.git/config", "[core"),
+            "work tree" => notes.git("-C course config core.worktree ../../out"),
             "link" => notes.link("course/week/.gitignore", "../../rules"),
             file => notes.write(file, &utf_16),
         }

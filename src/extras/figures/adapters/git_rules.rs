@@ -20,6 +20,7 @@ pub(super) struct GitRules<'a> {
     git: Option<Git<'a>>,
     /// The place of the rules for each folder's entries, if there are rules.
     tops: BTreeMap<PathBuf, Option<Top>>,
+    checked: BTreeSet<Top>,
     listings: BTreeMap<Request, BTreeSet<Vec<u8>>>,
 }
 
@@ -47,6 +48,7 @@ impl<'a> GitRules<'a> {
             host,
             git: None,
             tops: BTreeMap::new(),
+            checked: BTreeSet::new(),
             listings: BTreeMap::new(),
         }
     }
@@ -80,6 +82,9 @@ impl<'a> GitRules<'a> {
                 Some(git) => git,
                 None => self.git.insert(Git::new(self.host, &top.folder)?),
             };
+            if self.checked.insert(top.clone()) {
+                git.check(&top)?;
+            }
             self.listings.insert(request.clone(), git.list(&request)?);
         }
         let listed = &self.listings[&request];
@@ -180,41 +185,31 @@ impl<'a> Git<'a> {
         (*self.temporary).as_ref()
     }
 
+    /// Fails if Git would silently apply other rules than the author expects.
+    fn check(&self, top: &Top) -> Result<(), AdapterError> {
+        let answer = |words: &[&str]| -> Result<String, AdapterError> {
+            let output = self.run_at(top, words, &[])?;
+            Ok(String::from_utf8_lossy(&output).trim_end().into())
+        };
+        if answer(&["rev-parse", "--is-inside-work-tree"])? != "true" {
+            let reason = "Git must say which files are private, but this is not the repository's work tree; \
+                          remove its setting `core.worktree` or `core.bare`";
+            return Err(AdapterError::file(&top.folder, reason));
+        }
+        let excluded = answer(&["rev-parse", "--git-path", "info/exclude"])?;
+        refuse_utf_16(self.host, &top.folder.join(excluded))?;
+        // Git does not print the name of its default file.
+        let variable = |name| self.host.variable(name).filter(|value| !value.is_empty());
+        let home = variable("HOME").or_else(|| variable("USERPROFILE"));
+        let settings = variable("XDG_CONFIG_HOME").or(home.map(|home| home + "/.config"));
+        let default = format!("--default={}/git/ignore", settings.unwrap_or_default());
+        let users = answer(&["config", "--path", &default, "--get", "core.excludesFile"])?;
+        refuse_utf_16(self.host, &top.folder.join(users))
+    }
+
     /// Returns the paths below the top that Git does not ignore. A nested repository is one path, which ends with `/`.
     fn list(&self, request: &Request) -> Result<BTreeSet<Vec<u8>>, AdapterError> {
         let Request { top, root, scope } = request;
-        // Notes may come in an archive, whose repository must not choose a program to run.
-        let mut options =
-            Vec::from(["-c", "core.fsmonitor=", "--literal-pathspecs"].map(OsString::from));
-        // Inside a repository, these options would skip Git's check that the user owns it.
-        if !top.is_repository {
-            options.extend([
-                "--work-tree=.".into(),
-                "--git-dir".into(),
-                self.temporary().into(),
-            ]);
-        }
-        let run = |words: &[&str], more: &[OsString]| {
-            let words: Vec<OsString> = words.iter().map(OsString::from).collect();
-            self.run(&top.folder, &[&options, &words, more].concat())
-        };
-        for words in [
-            &["rev-parse", "--git-path", "info/exclude"][..],
-            &[
-                "config",
-                "--path",
-                "--default=",
-                "--get",
-                "core.excludesFile",
-            ],
-        ] {
-            let name = run(words, &[])?;
-            refuse_utf_16(
-                self.host,
-                &top.folder.join(String::from_utf8_lossy(&name).trim_end()),
-            )?;
-        }
-
         let mut more = Vec::new();
         let mut pattern = String::from("!");
         for name in root {
@@ -228,8 +223,34 @@ impl<'a> Git<'a> {
             more.extend(["-x".into(), pattern.clone().into()]);
         }
         more.extend(["--".into(), Path::new(".").join(scope).into()]);
-        let names = run(&["ls-files", "-z", "--others", "--exclude-standard"], &more)?;
+        let names = self.run_at(
+            top,
+            &["ls-files", "-z", "--others", "--exclude-standard"],
+            &more,
+        )?;
         Ok(names.split(|&byte| byte == 0).map(Vec::from).collect())
+    }
+
+    fn run_at(
+        &self,
+        top: &Top,
+        words: &[&str],
+        more: &[OsString],
+    ) -> Result<Vec<u8>, AdapterError> {
+        // Notes may come in an archive, whose repository must not choose a program to run.
+        let mut arguments =
+            Vec::from(["-c", "core.fsmonitor=", "--literal-pathspecs"].map(OsString::from));
+        // Inside a repository, these options would skip Git's check that the user owns it.
+        if !top.is_repository {
+            arguments.extend([
+                "--work-tree=.".into(),
+                "--git-dir".into(),
+                self.temporary().into(),
+            ]);
+        }
+        arguments.extend(words.iter().map(OsString::from));
+        arguments.extend_from_slice(more);
+        self.run(&top.folder, &arguments)
     }
 
     /// Returns Git's output. A warning is an error too: Git only warns of a `.gitignore` that it cannot read, and then

@@ -18,7 +18,7 @@ pub(super) struct Text<R> {
     pub(super) whole: bool,
     /// The location in the text of the next unconsumed byte.
     pub(super) place: Place,
-    /// The offset of the first byte after the last event that was taken. In a text of lines, it is that of the line.
+    /// The offset of the first byte after the last event that was taken.
     pub(super) taken_bytes: usize,
     around: Around,
     event_bytes_max: usize,
@@ -169,9 +169,11 @@ impl<R: Read> Text<R> {
         }
     }
 
-    /// Reads one event per line, and skips lines that hold no event.
+    /// Reads one event per line, and skips lines that hold no event. Only in a log may such a line lack its end: in a
+    /// plain history, it is cut off, or holds events that were appended in another encoding.
     #[cfg(feature = "edn")]
     fn lines(&mut self, take: Take) -> Result<(), HistoryError> {
+        let mut is_log = false;
         loop {
             let end = self.rest().iter().position(|&byte| byte == b'\n');
             let Some(end) = end.or(self.whole.then_some(self.rest().len())) else {
@@ -179,18 +181,25 @@ impl<R: Read> Text<R> {
                 continue;
             };
             let line = String::from_utf8_lossy(&self.rest()[..end]).into_owned();
+            let is_last = end == self.rest().len();
             if let Some(written) = lines::written(&line) {
                 // The other lines of a log may have any bytes.
                 if let Err(error) = utf_8(&self.rest()[..end]) {
                     return Err(self.malformed(error));
                 }
                 take(self.place, &written).map_err(|error| self.malformed(error))?;
-                self.pass_event(0);
+                is_log |= line.split_whitespace().next() != written.get("process");
+                self.pass_event(end);
+            } else if is_last && !is_log && !line.trim().is_empty() {
+                let cause = "the last line is no event; was the text cut off?";
+                return Err(self.malformed(ReadError::of_event(cause)));
+            } else {
+                self.advance(end);
             }
-            if end == self.rest().len() {
+            if is_last {
                 return Ok(());
             }
-            self.advance(end + 1);
+            self.advance(1);
         }
     }
 

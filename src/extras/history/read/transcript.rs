@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use raftarium_input::time;
+use serde::de::IgnoredAny;
 
 use super::{Form, HistoryError, Place, Reader, Text, Written, offset};
 use crate::History;
@@ -201,12 +202,21 @@ fn begins_like_event(rest: &str, form: Form) -> bool {
         .strip_suffix(char::REPLACEMENT_CHARACTER)
         .unwrap_or(rest);
     let rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == ',');
-    match form {
-        // The reader skips each line that does not begin like an event.
-        Form::Line => true,
-        Form::Json => rest.is_empty() || rest.starts_with('{'),
-        Form::Edn => rest.is_empty() || rest.starts_with(['{', '#']),
-    }
+    let last_line = rest.lines().last().unwrap_or_default().trim_start();
+    let is_unfinished =
+        || serde_json::from_str::<IgnoredAny>(rest).is_err_and(|error| error.is_eof());
+    rest.is_empty()
+        || match form {
+            Form::Json => rest.starts_with('{') && is_unfinished(),
+            Form::Edn => rest.starts_with(['{', '#']),
+            // A process comes first, or in a log the event's prefix.
+            Form::Line => {
+                last_line.starts_with(|it: char| it.is_ascii_digit() || it == ':')
+                    || [":invoke", ":ok", ":fail", ":info"]
+                        .iter()
+                        .any(|kind| last_line.contains(kind))
+            }
+        }
 }
 
 /// True if the error is in the last line, that line is not the only one, and it does not end with a bracket.
