@@ -4,6 +4,7 @@
 import { copyFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { script, wasmBeside } from "./script.mjs";
+import { NOTICE_TAG } from "./serve/later-modules.mjs";
 import { putStore } from "./store.mjs";
 
 const EXAMPLE = new URL("../../examples/store/", import.meta.url);
@@ -63,7 +64,8 @@ function serveExample({ url = "" }, response, next) {
       // Nothing is bundled here, so the import map gets the source, which runs on the full module.
       return send(
         "text/html",
-        read("index.html").replace("../../raftarium-node.js", "/src/app/embed/node.ts"),
+        read("index.html").replace("../../raftarium-node.js", "/src/app/embed/node.ts") +
+          NOTICE_TAG,
       );
     case "/examples/store/drawing.js":
     case "/examples/store/driver.js":

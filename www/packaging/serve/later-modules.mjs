@@ -11,24 +11,26 @@ const ALL_BUILT = new URL("../../pkg/.all-built", import.meta.url);
 /** Matches the script and the wasm file of each module but the player. */
 const LATER = /\/pkg\/(?!player)\w+\.(js|wasm)$/;
 const STATUS_PATH = "/@later-modules";
+const SCRIPT_PATH = "/@later-notice.js";
 const POLL_MS = 500;
 
 const NOTICE =
   "cargo xtask serve is still building this feature, which continues when the build is done. If that takes long, look for an error in the terminal.";
 /** The notice lies over the page, so that no control moves when it appears or goes. */
-const STYLE = `
-  #later-modules:not(:empty) {
-    position: fixed; inset: auto 0 0; z-index: 1000; margin: 0; padding: 0.4rem 1rem;
-    text-align: center; background: #fde68a; color: #1c1917; pointer-events: none;
-  }`;
-const SHOW_NOTICE = `
-  const notice = document.getElementById("later-modules");
+const STYLE =
+  "position: fixed; inset: auto 0 0; z-index: 1000; margin: 0; padding: 0 1rem; line-height: 1.8; text-align: center; background: #fde68a; color: #1c1917; pointer-events: none";
+const SCRIPT = `
+  const notice = Object.assign(document.createElement("p"), { role: "status", lang: "en", style: "${STYLE}" });
+  document.documentElement.append(notice);
   for (let status; status !== "built"; await new Promise((resolve) => setTimeout(resolve, ${POLL_MS}))) {
     status = await fetch("${STATUS_PATH}").then((answer) => answer.text(), () => status);
     const text = status === "awaited" ? ${JSON.stringify(NOTICE)} : "";
     if (notice.textContent !== text) notice.textContent = text;
   }
   notice.remove();`;
+
+/** Each page of `serve` has this tag. With `async`, it runs although the page's own scripts wait. */
+export const NOTICE_TAG = `<script type="module" async src="${SCRIPT_PATH}"></script>`;
 
 /** This plugin must follow `splitCore`, which chooses the module for an import. @returns {import("vite").Plugin} */
 export function laterModules(allBuilt = ALL_BUILT) {
@@ -45,6 +47,9 @@ export function laterModules(allBuilt = ALL_BUILT) {
     apply: "serve",
     enforce: "pre",
     configureServer({ middlewares }) {
+      middlewares.use(SCRIPT_PATH, (_, response) => {
+        response.writeHead(200, { "Content-Type": "text/javascript" }).end(SCRIPT);
+      });
       middlewares.use(STATUS_PATH, (_, response) => {
         response.end(isBuilt() ? "built" : waiting.size > 0 ? "awaited" : "building");
       });
@@ -68,14 +73,6 @@ export function laterModules(allBuilt = ALL_BUILT) {
     load: { filter: { id: LATER }, handler: untilBuilt },
     // A page that has not received a module needs no reload when the module is written.
     hotUpdate: ({ file }) => (LATER.test(file) && !served.has(basename(file)) ? [] : undefined),
-    transformIndexHtml() {
-      if (isBuilt()) return [];
-      const attrs = { id: "later-modules", role: "status", lang: "en" };
-      return [
-        { tag: "style", children: STYLE, injectTo: "head" },
-        { tag: "p", attrs, injectTo: "body" },
-        { tag: "script", attrs: { type: "module" }, children: SHOW_NOTICE, injectTo: "body" },
-      ];
-    },
+    transformIndexHtml: (html) => html.replace("</body>", `${NOTICE_TAG}</body>`),
   };
 }

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Marked } from "marked";
+import { NOTICE_TAG } from "./later-modules.mjs";
 
 export const MANUAL = fileURLToPath(new URL("../../../docs/src", import.meta.url));
 /** The chapter that mdBook copies to `index.html`. */
@@ -41,6 +42,7 @@ export function manualPage(name, isBuilt) {
 <title>Raftarium's manual</title>
 <style>${STYLE}</style>
 <script type="module" src="/@vite/client"></script>
+${NOTICE_TAG}
 <script type="module" src="/src/app/embed/light.ts"></script>
 <header>
   <p>This is a preview of <a href="/">Raftarium</a>'s manual. <code>cargo xtask build</code> adds the search and the downloads.</p>

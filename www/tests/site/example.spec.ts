@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createServer } from "vite";
 import { examplePage } from "../../packaging/example.mjs";
+import { laterModules } from "../../packaging/serve/later-modules.mjs";
 import type { NodeError, NodeReply } from "../../pkg/raftarium.js";
 import { expect, test } from "../cluster.js";
 import { guidePage } from "../store-guide.mjs";
@@ -249,7 +250,7 @@ test.describe(() => {
       configFile: false,
       cacheDir: info.outputPath("cache"),
       logLevel: "warn",
-      plugins: [examplePage()],
+      plugins: [examplePage(), laterModules()],
       optimizeDeps: { noDiscovery: true },
       server: { host: "127.0.0.1", port: 0, watch: null },
     });

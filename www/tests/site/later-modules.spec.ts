@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
-import { createServer } from "vite";
+import { createServer, type ServerHook } from "vite";
 import { laterModules } from "../../packaging/serve/later-modules.mjs";
 import { expect, ready, test } from "../cluster.js";
 import { use } from "../menus.mjs";
@@ -27,13 +27,19 @@ test("a cluster runs on the player alone, and the other features wait with a not
   const allBuilt = pathToFileURL(info.outputPath("all-built"));
   // Other tests leave pages in the page's folder, which must not confuse the server.
   writeFileSync(info.outputPath("left.html"), '<script type="module">import "absent";</script>');
+  const plugin = laterModules(allBuilt);
   const server = await createServer({
     root: fileURLToPath(new URL("../..", import.meta.url)),
     cacheDir: info.outputPath("cache"),
     logLevel: "warn",
     server: { port: 0 },
-    // The site's own instance of the plugin finds the real modules, which other tests are using.
-    plugins: [laterModules(allBuilt)],
+    // The site's own instance of the plugin finds the real modules, which other tests are using. This one answers first.
+    plugins: [
+      {
+        name: "answers-first",
+        configureServer: { order: "pre", handler: plugin.configureServer as ServerHook },
+      },
+    ],
   });
   const modules = new Set<string | undefined>();
   context.on("response", (response) => modules.add(/\/pkg\/([a-z]+)/.exec(response.url())?.[1]));
@@ -49,6 +55,10 @@ test("a cluster runs on the player alone, and the other features wait with a not
     await use(page, "Plots");
     await expect(notice(page)).toBeInViewport();
     await page.evaluate(() => location.assign("#own"));
+    const example = await context.newPage();
+    await example.goto(`${site}examples/store/`, { waitUntil: "commit" });
+    await expect(notice(example)).toBeVisible();
+    await example.close();
     await askedTwice(page);
     expect(modules).toEqual(new Set([undefined, "player"]));
 
