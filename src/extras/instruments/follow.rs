@@ -103,7 +103,7 @@ impl<O> Default for Tracker<O> {
 }
 
 impl<O: Observer> Tracker<O> {
-    /// Catches up with the page, by at most [`EVENTS_AT_ONCE`] events.
+    /// Catches up with the page, by at most `EVENTS_AT_ONCE` events.
     ///
     /// # Errors
     /// If there is no recording, or it can't be played.
