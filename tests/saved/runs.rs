@@ -119,3 +119,16 @@ fn steps_that_wait_for_messages_keep_their_moments() {
     let expected_us = [22_000, 208_849, 220_765, 261_445, 522_000, 622_000];
     assert_eq!(times_us, expected_us);
 }
+
+/// The page of 0.10.0 made a put beside a waiting one from seven actions.
+#[test]
+fn a_press_of_seven_actions_keeps_its_digest() {
+    for file in ["0.10.0/two-puts.json", "0.10.0/two-puts.link"] {
+        let recording = case(file).recording;
+        let press = &recording.interventions[5..];
+        assert!(press.len() == 7 && press[1..].iter().all(|it| it.same_press));
+        let shown = recording.shown.expect("it has a moment");
+        let world = recording.replay(shown.events).expect("it replays");
+        assert_eq!(world.digest(), 0x919d_9e85_9f76_b596, "{file}");
+    }
+}

@@ -70,3 +70,15 @@ fn a_code_of_version_0_10_keeps_its_presses() {
     let presses = task.done.iter().filter(|action| !action.same_press);
     assert_eq!((presses.count(), task.done.len()), (2, 9));
 }
+
+/// “Make an exercise” wrote the exercise. Its three actions are the crashes, and the second put has seven more.
+#[test]
+fn a_press_of_seven_actions_is_not_counted() {
+    let exercise = include_str!("files/0.10.0/two-puts-exercise.json");
+    let exercise = Lesson::read(exercise).expect("it is an exercise");
+    let mut replayer = Replayer::new(&exercise).expect("it can be graded");
+    let result = replayer.replay(include_str!("files/0.10.0/two-puts.code").trim());
+    let task = &result.tasks[0];
+    assert_eq!(task.solved.as_ref().map(|solved| solved.actions), Ok(3));
+    assert_eq!(task.done.len(), 12);
+}
