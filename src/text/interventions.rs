@@ -95,12 +95,21 @@ pub fn action(action: &Action) -> String {
             client,
             ref operation,
             reads,
+            to,
+            new_client,
         } => {
-            let client = client_name(client.unwrap_or(ClientId(1)));
+            let client = match client {
+                None if new_client => text!(further_client).into(),
+                _ => client_name(client.unwrap_or(ClientId(1))),
+            };
             let operation = request(operation);
-            match reads.map(read_mode) {
+            let request = match reads.map(read_mode) {
                 None => sentence!(request, client, operation),
                 Some(reads) => sentence!(request_with_reads, client, operation, reads),
+            };
+            match to {
+                None => request,
+                Some(to) => sentence!(request_at, request, replica = name(to)),
             }
         }
         Action::Leave { client } => sentence!(leave, client = client_name(client)),

@@ -301,11 +301,11 @@ impl Run {
             && leader.is_some_and(|(leader, _)| leader.log().last().term < leader.term())
             && view.clients.iter().all(|client| client.current.is_none())
         {
-            self.apply(&Action::Request {
-                client: None,
-                operation: Operation::Get { key: "x".into() },
-                reads: None,
-            })?;
+            self.apply(&Action::request(
+                None,
+                Operation::Get { key: "x".into() },
+                None,
+            ))?;
         }
         Ok(())
     }

@@ -253,11 +253,7 @@ impl Run {
             client: sender,
             replica: to.into(),
         });
-        self.act(Action::Request {
-            client: Some(sender),
-            operation,
-            reads: None,
-        });
+        self.act(Action::request(Some(sender), operation, None));
     }
 
     /// Takes a free client of the world to send a request for the test file's client `client`. Prefers one

@@ -1,4 +1,7 @@
-//! Decides which of a student's actions count. A Put or a Get never does, whatever its press has recorded.
+//! Decides which of a student's actions count. A request never does.
+//!
+//! The page of version 0.10.0 recorded up to seven actions to get a request to a replica. Those codes keep their
+//! scores, and [`only_sends_request`] is the one function that knows such a sequence.
 
 use raftarium_raft::kv::{ClientId, Operation};
 use raftarium_sim::action::Action;
@@ -10,8 +13,6 @@ use super::replay::seek;
 
 /// The client of the page's user.
 const PERSON: ClientId = ClientId(1);
-/// The page takes its spare clients from above this ID (`RESERVED` in `direct-puts.ts`).
-const RESERVED: u16 = 101;
 
 /// Returns the actions among the first `end_events` events that count and need permission. `timeline` follows
 /// the run that has the actions `done`, and may be left at any moment.
@@ -30,7 +31,7 @@ pub(super) fn counted_actions<'a>(
 }
 
 /// True if a press does nothing but get a request to a replica. A student can forge a code, so each action is
-/// compared with those that the page records for a request (`www/src/model/core/request-presses.ts`).
+/// compared with those that version 0.10.0 recorded for a request.
 fn only_sends_request(press: &[Intervention], timeline: &mut Timeline) -> bool {
     let request = press.iter().find_map(|it| match &it.action {
         Action::Request {
@@ -53,7 +54,7 @@ fn only_sends_request(press: &[Intervention], timeline: &mut Timeline) -> bool {
         return false;
     };
     // Any other sender must be a spare client with a put, and none of the exercise's own.
-    if sender.0 <= RESERVED.max(usual.clients + 1) || !matches!(operation, Operation::Put { .. }) {
+    if sender.0 <= usual.clients + 1 || !matches!(operation, Operation::Put { .. }) {
         return false;
     }
     let mut workload = usual;

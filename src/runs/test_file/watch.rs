@@ -46,11 +46,7 @@ fn request(clients: &mut Clients, is_get: bool) -> Action {
         clients.confirm(turn.client, key, value);
     }
     let client = u16::try_from(turn.client).expect("there are eight");
-    Action::Request {
-        client: Some(ClientId(FIRST + client)),
-        operation: turn.operation,
-        reads: None,
-    }
+    Action::request(Some(ClientId(FIRST + client)), turn.operation, None)
 }
 
 fn event_action(kind: EventKind, replicas: u16) -> Action {

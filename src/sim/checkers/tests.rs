@@ -44,11 +44,7 @@ fn put(key: &str, value: &str) -> Operation {
 }
 
 fn request(value: &str) -> Action {
-    Action::Request {
-        client: None,
-        operation: put("x", value),
-        reads: None,
-    }
+    Action::request(None, put("x", value), None)
 }
 
 /// Encodes a command of the test's client as the payload of an entry.

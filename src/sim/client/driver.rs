@@ -9,7 +9,7 @@ use raftarium_raft::kv::{Answer, ClientId, Operation};
 use super::workload::Load;
 use super::{Client, NewRequest, Next, Request};
 use crate::network::packet::Body;
-use crate::scenario::action::{Action, MessageId};
+use crate::scenario::action::{Action, MessageId, Target};
 use crate::scenario::{ClientSettings, ReadMode, Scenario, Workload};
 use crate::schedule::Alarm;
 
@@ -117,7 +117,7 @@ impl Clients {
         match input {
             // Simulated events.
             ClientInput::Begin => {
-                self.add_clients(out);
+                self.add_clients(self.last_working(), out);
                 self.plan_offer(out);
             }
             ClientInput::Wake(id) => {
@@ -154,7 +154,19 @@ impl Clients {
                 client: Some(client),
                 ref operation,
                 reads,
-            } => self.ask(client, operation.clone(), reads, now_us, out),
+                to,
+                new_client,
+            } => {
+                self.add_clients(client, out);
+                let request = NewRequest {
+                    operation: operation.clone(),
+                    reads,
+                    since_us: now_us,
+                    to: to.map(Target::id),
+                    is_sent_once: new_client,
+                };
+                self.ask(client, request, now_us, out);
+            }
             Action::Leave { client: id } => {
                 self.client_mut(id).leave();
                 out.alarm(Alarm::Wake(id), None);
@@ -167,7 +179,13 @@ impl Clients {
             Action::Mislead { client, replica } => self.client_mut(client).believe(replica.id()),
             Action::SetWorkload { workload } => {
                 self.load.change(workload, now_us);
-                self.add_clients(out);
+                self.add_clients(self.last_working(), out);
+                // A further client may wait for ever, so it gives up when the workload needs it.
+                for id in (FIRST_WORKING..=self.last_working().0).map(ClientId) {
+                    if self.client_mut(id).sends_once() && !self.client_mut(id).is_away() {
+                        self.follow(id, Next::Send, now_us, out);
+                    }
+                }
                 self.plan_offer(out);
             }
             Action::SetProtocol { protocol, .. } => self.reads = protocol.reads,
@@ -183,11 +201,9 @@ impl Clients {
         }
     }
 
-    /// Adds clients until there are as many as the workload needs, in addition to client 1, which is reserved
-    /// for the user.
-    fn add_clients(&mut self, out: &mut impl ClientOutput) {
-        let wanted = usize::from(self.load.settings().clients) + 1;
-        while self.all.len() < wanted {
+    /// Adds clients until the client `last` exists.
+    fn add_clients(&mut self, last: ClientId, out: &mut impl ClientOutput) {
+        while self.all.len() < usize::from(last.0) {
             let number = self.all.len() + 1;
             let id = ClientId(u16::try_from(number).expect("the workload's clients are few"));
             let client = Client::new(id, self.replicas, self.seed);
@@ -199,8 +215,7 @@ impl Clients {
     fn ask(
         &mut self,
         client: ClientId,
-        operation: Operation,
-        reads: Option<ReadMode>,
+        request: NewRequest,
         now_us: u64,
         out: &mut impl ClientOutput,
     ) {
@@ -208,13 +223,8 @@ impl Clients {
         out.fact(ClientFact::Requested {
             client,
             sequence,
-            operation: &operation,
+            operation: &request.operation,
         });
-        let request = NewRequest {
-            operation,
-            reads,
-            since_us: now_us,
-        };
         if let Some(next) = self.client_mut(client).ask(request) {
             self.follow(client, next, now_us, out);
         }
@@ -281,10 +291,11 @@ impl Clients {
     /// timer is cancelled. A request that has used up its attempts is abandoned instead of being sent again.
     fn follow(&mut self, id: ClientId, next: Next, now_us: u64, out: &mut impl ClientOutput) {
         out.alarm(Alarm::Wake(id), None);
+        let sends_once = self.client_mut(id).sends_once();
         let timeout_us = match next {
             Next::Rest => return,
-            Next::Pause => self.settings.retry_delay_us,
-            Next::Send => {
+            Next::Pause if !sends_once => self.settings.retry_delay_us,
+            Next::Pause | Next::Send => {
                 let attempts_max = self.settings.attempts_max;
                 if let Some(request) = self.client_mut(id).give_up(attempts_max) {
                     // The client continues with its next queued operation.
@@ -303,7 +314,7 @@ impl Clients {
         };
         out.alarm(
             Alarm::Wake(id),
-            (timeout_us > 0).then_some(now_us + timeout_us),
+            (timeout_us > 0 && !sends_once).then_some(now_us + timeout_us),
         );
     }
 
@@ -343,9 +354,15 @@ impl Clients {
             let Some(chosen) = self.load.choose(is_free) else {
                 return;
             };
-            let operation = self.load.draw();
+            let request = NewRequest {
+                operation: self.load.draw(),
+                reads: None,
+                since_us: now_us,
+                to: None,
+                is_sent_once: false,
+            };
             let client = ClientId(FIRST_WORKING + chosen);
-            self.ask(client, operation, None, now_us, out);
+            self.ask(client, request, now_us, out);
         }
     }
 
@@ -358,6 +375,20 @@ impl Clients {
     /// Returns the client with this ID, if it exists.
     pub(crate) fn get(&self, ClientId(id): ClientId) -> Option<&Client> {
         self.all.get(usize::from(id).checked_sub(1)?)
+    }
+
+    /// Returns the last client of the workload, or the user's if the workload has none.
+    pub(crate) fn last_working(&self) -> ClientId {
+        ClientId(1 + self.load.settings().clients)
+    }
+
+    /// Returns the client that would send a request with `new_client`. It may not exist yet.
+    pub(crate) fn further(&self) -> ClientId {
+        let mut id = ClientId(self.last_working().0 + 1);
+        while self.get(id).is_some_and(|client| !client.is_free()) {
+            id.0 += 1;
+        }
+        id
     }
 
     pub(crate) fn workload(&self) -> Workload {

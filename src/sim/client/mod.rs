@@ -9,6 +9,9 @@
 //!
 //! A client can be configured to give up after a number of attempts. Its next request has a higher sequence
 //! number. Once that request has been applied, the session prevents the abandoned request from taking effect.
+//!
+//! A *further client* is one outside the workload that a request with `new_client` has chosen. It sends that
+//! request once and has no timeout, because a retry could append a second entry, or bring back a lost one.
 
 mod driver;
 mod workload;
@@ -55,6 +58,10 @@ pub(super) struct NewRequest {
     pub(super) reads: Option<ReadMode>,
     /// The time at which the client was asked to perform the operation.
     pub(super) since_us: u64,
+    /// The replica that gets the first attempt, or `None` if the client chooses.
+    pub(super) to: Option<ReplicaId>,
+    /// True if the request is never repeated.
+    pub(super) is_sent_once: bool,
 }
 
 /// An operation that waits for its turn at a client, with the sequence number that its request will have.
@@ -92,6 +99,10 @@ pub(super) struct Request {
     /// The time at which the client was asked to perform the operation.
     pub(super) since_us: u64,
     pub(super) attempts: u32,
+    /// The replica that gets the first attempt, until that attempt is made.
+    to: Option<ReplicaId>,
+    /// True if the request is never repeated.
+    pub(super) is_sent_once: bool,
     /// True if the operation is a write, which only a leader can answer. False for every read, even one that
     /// goes through the log.
     by_log: bool,
@@ -148,6 +159,17 @@ impl Client {
         self.waiting.len()
     }
 
+    /// True if a put is among the queued operations.
+    pub(super) fn has_queued_put(&self) -> bool {
+        let is_put = |it: &Queued| matches!(it.request.operation, Operation::Put { .. });
+        self.waiting.iter().any(is_put)
+    }
+
+    /// True if the client is working on a request that it never repeats.
+    pub(super) fn sends_once(&self) -> bool {
+        self.current().is_some_and(|request| request.is_sent_once)
+    }
+
     pub(super) fn sequence(&self) -> u64 {
         self.sequence
     }
@@ -189,6 +211,7 @@ impl Client {
     /// Abandons and returns the current request if it has been sent `attempts_max` times. Zero means no
     /// limit. The outcome of an abandoned request is unknown.
     pub(super) fn give_up(&mut self, attempts_max: u32) -> Option<Request> {
+        let attempts_max = if self.sends_once() { 1 } else { attempts_max };
         self.current
             .take_if(|request| attempts_max > 0 && request.attempts >= attempts_max)
     }
@@ -201,6 +224,10 @@ impl Client {
 
     /// Queues an operation. If the client is free, it starts the operation and returns its next action.
     pub(super) fn ask(&mut self, request: NewRequest) -> Option<Next> {
+        // A further client's earlier session may have expired, and the store would then refuse the put.
+        if request.is_sent_once && self.has_been_asked() {
+            self.session += 1;
+        }
         self.sequence += 1;
         let sequence = self.sequence;
         self.waiting.push_back(Queued { sequence, request });
@@ -246,6 +273,8 @@ impl Client {
             operation,
             reads,
             since_us,
+            to,
+            is_sent_once,
         } = request;
         self.current = Some(Request {
             sequence,
@@ -260,6 +289,8 @@ impl Client {
             reads,
             since_us,
             attempts: 0,
+            to,
+            is_sent_once,
             last_asked: None,
             awaiting: false,
         });
@@ -300,15 +331,15 @@ impl Client {
         Next::Send
     }
 
-    /// Chooses the replica to send the current request to, and counts the attempt. Returns the presumed
-    /// leader, or a random replica if `anyone` is true or no leader is known.
+    /// Chooses the replica to send the current request to, and counts the attempt. Unless the request names
+    /// the replica, returns the presumed leader, or a random replica if `anyone` is true or no leader is known.
     ///
     /// # Panics
     /// Panics if there is no current request.
     pub(super) fn send(&mut self, anyone: bool) -> ReplicaId {
         let request = self.current.as_mut().expect("a request is under way");
         let leader = self.believed_leader.filter(|_| !anyone);
-        let to = leader.unwrap_or_else(|| {
+        let to = request.to.take().or(leader).unwrap_or_else(|| {
             // Choose a random replica other than the one that was tried last.
             match request.last_asked {
                 Some(ReplicaId(last)) if self.replicas > 1 => {
@@ -351,6 +382,8 @@ mod tests {
             operation: Operation::Get { key: "x".into() },
             reads: None,
             since_us: 0,
+            to: None,
+            is_sent_once: false,
         }
     }
 

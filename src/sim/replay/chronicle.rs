@@ -429,7 +429,9 @@ fn changes_state(what: &TraceEvent) -> bool {
 /// ticks, deliveries and answers to workload clients, are available only around the displayed moment.
 fn matters(notice: &Notice) -> bool {
     match &notice.what {
-        TraceEvent::Answered { client, .. } => *client == PERSON,
+        TraceEvent::Answered {
+            client, new_client, ..
+        } => *client == PERSON || *new_client,
         TraceEvent::MessageLost { cause, .. } => *cause == LossCause::Hand,
         TraceEvent::Done { action } => !matches!(
             action,

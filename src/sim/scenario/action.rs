@@ -271,6 +271,14 @@ pub enum Action {
         /// The way in which a read is served. The default is the `reads` setting in `protocol`.
         #[serde(default)]
         reads: Option<ReadMode>,
+        /// The replica that gets the first attempt, also if the request has to queue. By default, the client
+        /// chooses by what it has heard.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        to: Option<Target>,
+        /// If true, a further client sends this put once, and it arrives at `to` at once. That client is the
+        /// first idle one outside the workload, or else a new one. It has no timeout, and gives up at a redirect.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        new_client: bool,
     },
     /// A client disconnects: it sends nothing, and messages to it are lost. Operations that it is given in
     /// the meantime wait. Its session may expire (thesis §6.3).
@@ -381,6 +389,21 @@ impl Action {
         Self::Crash {
             replica: replica.into(),
             write: UnfinishedWrite::Lost,
+        }
+    }
+
+    /// Returns an action that gives an operation to a client, which chooses the replica itself.
+    pub fn request(
+        client: Option<ClientId>,
+        operation: Operation,
+        reads: Option<ReadMode>,
+    ) -> Self {
+        Self::Request {
+            client,
+            operation,
+            reads,
+            to: None,
+            new_client: false,
         }
     }
 }

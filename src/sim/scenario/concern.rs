@@ -149,6 +149,9 @@ impl Action {
             | Self::JumpClock { replica, .. }
             | Self::StallClock { replica, .. }
             | Self::Mislead { replica, .. }
+            | Self::Request {
+                to: Some(replica), ..
+            }
             | Self::TransferLeadership { to: Some(replica) } => vec![Named::Target(replica)],
             Self::Cut { from, to, .. }
             | Self::Heal { from, to, .. }

@@ -21,6 +21,7 @@ use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Operation};
 use raftarium_raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, Term};
 use serde::Serialize;
 
+use self::trace::Notice;
 use super::property::violation::Violation;
 use super::scenario::{
     DiskSettings, LinkQuality, Protocol, Rule, SnapshotSettings, Timers, Workload,
@@ -285,8 +286,24 @@ pub struct ClientView {
     pub current: Option<RequestView>,
     /// The number of operations queued after the current one.
     pub queued: u32,
+    /// True if a put is among those operations.
+    pub has_queued_put: bool,
     /// True if the client has disconnected through a `leave` action.
     pub away: bool,
+    /// The latest request that the client was given, if it is the user's.
+    pub latest: Option<UserRequestView>,
+}
+
+/// A request of the user: one that is applied from outside, or a scenario's for client 1 or a further client.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct UserRequestView {
+    /// The number of the event in which the client was given the request.
+    pub event: u64,
+    /// True if the request has `new_client`.
+    pub new_client: bool,
+    /// The client's latest `answered` or `gave_up` notice since then. It is this request's once the client is idle.
+    pub ending: Option<Notice>,
 }
 
 /// A client's request in progress.
@@ -500,6 +517,8 @@ pub struct EntryView {
     pub term: Term,
     /// The entry's command, or `None` if the entry is a configuration or the no-op at the start of a term.
     pub command: Option<CommandView>,
+    /// The time at which a leader appended the command, in microseconds.
+    pub appended_us: Option<u64>,
     /// The entry's configuration, if it holds one.
     pub membership: Option<MembershipView>,
 }
@@ -538,15 +557,15 @@ impl From<Rule> for RuleView {
 
 impl EntryView {
     pub(super) fn of(entry: &Entry) -> Self {
+        let logged = match &entry.payload {
+            Payload::Command(bytes) => Logged::decode(bytes).ok(),
+            Payload::Noop | Payload::Membership(_) => None,
+        };
         Self {
             index: entry.index,
             term: entry.term,
-            command: match &entry.payload {
-                Payload::Command(bytes) => Logged::decode(bytes)
-                    .ok()
-                    .map(|logged| CommandView::of(&logged.command)),
-                Payload::Noop | Payload::Membership(_) => None,
-            },
+            command: logged.as_ref().map(|it| CommandView::of(&it.command)),
+            appended_us: logged.map(|it| it.at_us),
             membership: entry
                 .membership()
                 .map(|it| MembershipView::of(entry.index, it)),

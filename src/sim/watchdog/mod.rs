@@ -434,7 +434,8 @@ impl Watchdog {
         let now_us = world.now_us;
         let mut waiting = LiteMap::new();
         for client in world.clients.iter().filter(|client| !client.is_away()) {
-            let Some(request) = client.current() else {
+            // A request that is never repeated may stay unanswered in a healthy cluster.
+            let Some(request) = client.current().filter(|request| !request.is_sent_once) else {
                 continue;
             };
             let sequence = request.sequence;

@@ -6,7 +6,7 @@ use raftarium_sentence::sentence;
 
 use super::{Explanation, entry, message, read, replica};
 use crate::causality::Trail;
-use crate::client::Client;
+use crate::client::{Client, Request};
 use crate::network::packet::Body;
 use crate::server::{Server, Volatile};
 use crate::text::as_sentence;
@@ -73,28 +73,30 @@ fn of_client(world: &World, client: &Client) -> Explanation {
         return Explanation::new(answer).from(Trail::Message(packet.id));
     }
     let server = world.server(asked);
-    let is_read = matches!(request.operation, Operation::Get { .. });
-    at_server(world, server, id, is_read, sequence)
+    at_server(world, server, id, request)
 }
 
 /// Explains what is delaying a request at the server that it was sent to, when neither the request nor a
 /// reply is in flight.
-fn at_server(
-    world: &World,
-    server: &Server,
-    client: ClientId,
-    is_read: bool,
-    sequence: u64,
-) -> Explanation {
+fn at_server(world: &World, server: &Server, client: ClientId, request: &Request) -> Explanation {
     let id = server.id();
+    let sequence = request.sequence;
+    let is_read = matches!(request.operation, Operation::Get { .. });
+    let unless_once = |retry| {
+        if request.is_sent_once {
+            sentence!(never_retries)
+        } else {
+            retry
+        }
+    };
     let Some(volatile) = server.volatile() else {
         return Explanation::new(sentence!(asked_crashed, client = client.0, id))
-            .needs([sentence!(retries)])
+            .needs([unless_once(sentence!(retries))])
             .from(Trail::Role(id));
     };
     if server.status() == Status::Paused {
         return Explanation::new(sentence!(asked_paused, client = client.0, id))
-            .needs([sentence!(resume_or_retry, id)])
+            .needs([unless_once(sentence!(resume_or_retry, id))])
             .from(Trail::Role(id));
     }
     // Compare the sequence number, because the replica may still owe the answer to an earlier request that
@@ -133,8 +135,9 @@ fn at_server(
         }
         None => Explanation::new(sentence!(sent_lost, client = client.0, sequence, id)),
     };
-    why.by("§8")
-        .needs([sentence!(retries).then(sentence!(session_protects))])
+    why.by("§8").needs([unless_once(
+        sentence!(retries).then(sentence!(session_protects)),
+    )])
 }
 
 /// Explains why a replica is holding a request instead of serving or redirecting it.

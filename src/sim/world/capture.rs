@@ -1,6 +1,6 @@
 //! Converts the world's state into the plain data of [`view`](crate::view).
 
-use raftarium_raft::kv::{ClientId, OpenSession, Store};
+use raftarium_raft::kv::{OpenSession, Store};
 use raftarium_raft::{
     Entries, Leader, Log, LogIndex, Membership, ProgressState, Replica, ReplicaId, Role,
 };
@@ -17,7 +17,7 @@ use crate::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LogView, MemberKind, MembershipView, MessageDetail, MessageView,
     PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind, RuleView,
-    SessionView, StoryMessage, StoryMoment, TimerTicks, TimerView, View, short,
+    SessionView, StoryMessage, StoryMoment, TimerTicks, TimerView, UserRequestView, View, short,
 };
 
 /// The maximum number of entries from the end of a log that a view includes.
@@ -198,13 +198,14 @@ pub(super) fn known(world: &World, id: ReplicaId) -> Result<&Server, Refused> {
         .ok_or(Refused::NoSuchReplica(id))
 }
 
-/// Returns views of the clients. Omits a client if the workload does not use it and it is idle and connected.
-/// Client 1, the user's client, is always included.
+/// Returns views of the clients. Omits a client if the workload does not use it, it is idle and connected, and its
+/// latest request is not the user's. Client 1, the user's client, is always included.
 fn client_views(world: &World) -> Vec<ClientView> {
-    let working = world.clients.workload().clients;
+    let last_working = world.clients.last_working();
+    let requests = &world.observers.user_requests;
     (world.clients.iter())
-        .filter(|client| client.id() <= ClientId(1 + working) || !client.is_free())
-        .map(client_view)
+        .filter(|it| it.id() <= last_working || !it.is_free() || requests.contains_key(&it.id()))
+        .map(|client| client_view(client, requests.get(&client.id())))
         .collect()
 }
 
@@ -355,7 +356,7 @@ fn lease_until_us(server: &Server, replica: &Replica) -> Option<u64> {
     Some(next_us + (left - 1) * server.clock().period_us())
 }
 
-fn client_view(client: &Client) -> ClientView {
+fn client_view(client: &Client, latest: Option<&UserRequestView>) -> ClientView {
     ClientView {
         id: client.id(),
         believed_leader: client.believed_leader(),
@@ -367,7 +368,9 @@ fn client_view(client: &Client) -> ClientView {
             asked: request.asked(),
         }),
         queued: count(client.queued()),
+        has_queued_put: client.has_queued_put(),
         away: client.is_away(),
+        latest: latest.cloned(),
     }
 }
 

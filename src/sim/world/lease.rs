@@ -143,11 +143,7 @@ mod tests {
     }
 
     fn request(client: u16, operation: Operation) -> Action {
-        Action::Request {
-            client: Some(ClientId(client)),
-            operation,
-            reads: None,
-        }
+        Action::request(Some(ClientId(client)), operation, None)
     }
 
     fn put(value: &str) -> Action {

@@ -10,6 +10,7 @@ use crate::network::links::LinkEnds;
 use crate::scenario::action::{Action, Target};
 use crate::scenario::concern::Concern;
 use crate::server::ServerInput;
+use crate::view::Endpoint;
 use crate::view::trace::LossCause;
 
 impl World {
@@ -26,7 +27,7 @@ impl World {
             }
             Concern::Message => self.act_on_message(action),
             Concern::Links => self.act_on_links(action),
-            Concern::Clients => self.step_clients(ClientInput::Act(action)),
+            Concern::Clients => self.act_on_clients(action),
             Concern::Checkers => {
                 if let Action::SetStoppedBy { stopped_by } = action {
                     self.observers.checkers.stop_by(stopped_by.as_deref());
@@ -54,6 +55,23 @@ impl World {
                 for id in self.scenario.all_replicas() {
                     self.step_server(id, ServerInput::Act(action));
                 }
+            }
+        }
+    }
+
+    fn act_on_clients(&mut self, action: &Action) {
+        self.step_clients(ClientInput::Act(action));
+        if let Action::Request {
+            client: Some(client),
+            new_client: true,
+            ..
+        } = *action
+        {
+            // Puts that travelled would reach the log in a random order.
+            let packets = self.network.packets();
+            let sent = packets.filter(|it| it.from == Endpoint::Client(client) && !it.duplicate);
+            if let Some(message) = sent.map(|it| it.id).max() {
+                self.hand_over(message);
             }
         }
     }

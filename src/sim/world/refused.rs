@@ -70,6 +70,8 @@ pub enum Refused {
     NoSuchClient(ClientId),
     /// The client's queue of operations is full.
     QueueFull(ClientId),
+    /// The world has the maximum number of clients, and none outside the workload is idle.
+    NoFurtherClient,
     /// The client is already disconnected.
     Away(ClientId),
     /// The client is not disconnected.
@@ -110,6 +112,7 @@ impl Refused {
             Self::NotHeld(MessageId(id)) => sentence!(not_held, id),
             Self::NoSuchClient(ClientId(id)) => sentence!(no_client, id),
             Self::QueueFull(ClientId(id)) => sentence!(queue_full, id, limit = QUEUE_MAX),
+            Self::NoFurtherClient => sentence!(no_further_client),
             Self::Away(ClientId(id)) => sentence!(away, id),
             Self::NotAway(ClientId(id)) => sentence!(not_away, id),
             Self::NoChange(decision) => sentence!(no_change, reason = decision.text()),

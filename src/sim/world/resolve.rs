@@ -13,8 +13,8 @@ use super::{World, wipe};
 use crate::client::{Client, QUEUE_MAX};
 use crate::network::packet::Whereabouts;
 use crate::scenario::action::{Action, MessageId, Target};
-use crate::scenario::clocks_together;
 use crate::scenario::concern::Named;
+use crate::scenario::{WORKING_CLIENTS_MAX, clocks_together};
 use crate::server::{Server, TermLeader, target_membership};
 use crate::view::{Endpoint, RoleKind, Status};
 
@@ -29,6 +29,15 @@ pub(super) fn resolve(
         return Err(Refused::NeedsNoOp(feature));
     }
     match &mut action {
+        Action::Request {
+            client,
+            new_client: true,
+            ..
+        } => {
+            if client.insert(world.clients.further()).0 > 1 + WORKING_CLIENTS_MAX {
+                return Err(Refused::NoFurtherClient);
+            }
+        }
         Action::Request { client, .. } => {
             must_have_room(world, *client.get_or_insert(ClientId(1)))?;
         }

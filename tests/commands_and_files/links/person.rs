@@ -46,11 +46,7 @@ pub(crate) fn wandering(
         };
         let first = timeline.world().messages().next().map(|it| it.id);
         let action = match (rng.below(20), first) {
-            (0..=7, _) => Action::Request {
-                client: Some(ClientId(1)),
-                operation,
-                reads: None,
-            },
+            (0..=7, _) => Action::request(Some(ClientId(1)), operation, None),
             (8..=9, _) => Action::Crash {
                 replica: one,
                 write: UnfinishedWrite::Lost,

@@ -262,12 +262,14 @@ fn branches_are_named_deleted_and_brought_back() {
 fn there_are_as_many_branches_as_there_may_be_and_no_more() {
     let mut timeline = Timeline::new(busy(20), 9);
     run(&mut timeline, 300);
-    let ask = |number: usize| Action::Request {
-        client: None,
-        operation: Operation::Get {
-            key: number.to_string(),
-        },
-        reads: None,
+    let ask = |number: usize| {
+        Action::request(
+            None,
+            Operation::Get {
+                key: number.to_string(),
+            },
+            None,
+        )
     };
     for number in 1..raftarium_sim::BRANCHES_MAX {
         timeline.rewind(200).unwrap();

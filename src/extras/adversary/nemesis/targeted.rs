@@ -188,11 +188,9 @@ impl Nemesis {
             1 => Some(ReadMode::Log {}),
             _ => None,
         };
-        Action::Request {
-            client: Some(ClientId(self.draw_small(1..=clients))),
-            reads: reads.filter(|_| matches!(operation, Operation::Get { .. })),
-            operation,
-        }
+        let client = ClientId(self.draw_small(1..=clients));
+        let reads = reads.filter(|_| matches!(operation, Operation::Get { .. }));
+        Action::request(Some(client), operation, reads)
     }
 }
 
@@ -207,9 +205,5 @@ pub(super) fn workload(scenario: &Scenario, operations_per_second: u32) -> Move 
 
 /// Returns a move that makes a client send a request.
 pub(super) fn request(client: ClientId, operation: Operation, reads: Option<ReadMode>) -> Move {
-    Move::Do(Action::Request {
-        client: Some(client),
-        operation,
-        reads,
-    })
+    Move::Do(Action::request(Some(client), operation, reads))
 }

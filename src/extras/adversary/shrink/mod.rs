@@ -391,11 +391,11 @@ impl Search {
             for client in moment.world.view().clients {
                 let request = client.current.filter(|it| it.since_us == at_us);
                 explicit.steps.extend(request.map(|request| {
-                    let request = Action::Request {
-                        client: Some(client.id).filter(|&id| id != ClientId(1)),
-                        operation: request.operation,
-                        reads: None,
-                    };
+                    let request = Action::request(
+                        Some(client.id).filter(|&id| id != ClientId(1)),
+                        request.operation,
+                        None,
+                    );
                     PlannedAction::new(at_us, request)
                 }));
             }

@@ -84,11 +84,8 @@ pub(super) fn instead_of(action: &Action) -> Vec<Action> {
             client: Some(ClientId(2..)),
             operation,
             reads,
-        } => vec![Action::Request {
-            client: None,
-            operation: operation.clone(),
-            reads: *reads,
-        }],
+            ..
+        } => vec![Action::request(None, operation.clone(), *reads)],
         _ => Vec::new(),
     }
 }

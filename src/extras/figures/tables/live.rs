@@ -248,11 +248,7 @@ impl<'a> Cluster<'a> {
                 client,
                 replica: target(leader),
             })?;
-            self.act(Action::Request {
-                client: Some(client),
-                operation,
-                reads: None,
-            })?;
+            self.act(Action::request(Some(client), operation, None))?;
         }
         self.wait(HOP_US)?;
         (first_client..=self.last_client).try_for_each(|client| {

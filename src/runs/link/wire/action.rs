@@ -38,7 +38,7 @@ choice!(Action, "an action" {
     28: SetProtocol { 1: replica, 2: protocol },
     29: SetSnapshots { 1: snapshots },
     30: SetWorkload { 1: workload },
-    31: Request { 1: client, 2: operation, 3: reads },
+    31: Request { 1: client, 2: operation, 3: reads, 4: to, 5: new_client },
     32: Clog { 1: from, 2: to, 3: both },
     33: Unclog { 1: from, 2: to, 3: both },
     34: Corrupt { 1: replica },

@@ -24,8 +24,15 @@ pub(super) struct Outbox {
 impl Outbox {
     /// If the caller is about to apply a request, arranges to keep its result.
     pub(super) fn await_result(&mut self, action: &Action, world: &World) {
-        if let Action::Request { client, .. } = action {
-            let client = client.unwrap_or(ClientId(1));
+        if let Action::Request {
+            client, new_client, ..
+        } = *action
+        {
+            let client = if new_client {
+                world.clients.further()
+            } else {
+                client.unwrap_or(ClientId(1))
+            };
             let sequence = world.last_sequence(client).unwrap_or(0) + 1;
             self.awaited.insert((client, sequence));
         }

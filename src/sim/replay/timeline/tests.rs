@@ -213,11 +213,7 @@ fn heavy() -> Timeline {
             key: format!("{number}"),
             value: "x".repeat(4_096),
         };
-        let request = Action::Request {
-            client: None,
-            operation,
-            reads: None,
-        };
+        let request = Action::request(None, operation, None);
         timeline.apply(request).expect("there is room");
         let events = timeline.world().events() + 100;
         run(&mut timeline, events);

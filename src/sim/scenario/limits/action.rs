@@ -23,7 +23,9 @@ include!(concat!(env!("OUT_DIR"), "/refused.rs"));
 /// Returns the first error found, with the path of its field inside the action.
 pub fn validate_action(action: &Action, replicas: u16) -> Valid {
     let named = match (action, &action.targets()[..]) {
-        (Action::TransferLeadership { .. }, &[to]) => targeted("to", to, replicas),
+        (Action::TransferLeadership { .. } | Action::Request { .. }, &[to]) => {
+            targeted("to", to, replicas)
+        }
         (_, &[one]) => targeted("replica", one, replicas),
         (_, &[from, to]) => link(from, to, replicas),
         _ => Ok(()),
@@ -59,7 +61,15 @@ fn values(action: &Action, replicas: u16) -> Valid {
             client,
             operation,
             reads,
-        } => request(*client, operation, *reads),
+            to,
+            new_client,
+        } => {
+            request(*client, operation, *reads)?;
+            if *new_client {
+                further_request(*client, operation, *to)?;
+            }
+            Ok(())
+        }
         _ => Ok(()),
     }
 }
@@ -132,6 +142,17 @@ fn request(client: Option<ClientId>, operation: &Operation, reads: Option<ReadMo
     }
 }
 
+/// Checks a request that has `new_client`.
+fn further_request(client: Option<ClientId>, operation: &Operation, to: Option<Target>) -> Valid {
+    let reason = match (client, operation, to) {
+        (None, Operation::Put { .. }, Some(_)) => return Ok(()),
+        (Some(_), ..) => "it chooses the client, so leave out `client`",
+        (_, _, None) => "it needs `to`, the replica that gets the put",
+        _ => "a further client can only send a put",
+    };
+    Err(ScenarioError::new("new_client", reason))
+}
+
 /// Checks that all voters and learners exist, and that none is listed twice.
 fn membership(voters: &[ReplicaId], learners: &[ReplicaId], replicas: u16) -> Valid {
     let most = usize::from(replicas);
@@ -193,6 +214,25 @@ mod tests {
         validate_action(&action, 3)
             .expect_err(&format!("{json} breaks a limit"))
             .to_string()
+    }
+
+    #[test]
+    fn a_further_client_sends_only_a_put_to_an_existing_replica() {
+        let put = r#""operation": {"put": {"key": "x", "value": "1"}}"#;
+        let get = r#""operation": {"get": {"key": "x"}}"#;
+        for (operation, more, start) in [
+            (put, r#""to": 4"#, "request.to: "),
+            (put, r#""to": null"#, "request.new_client: it needs `to`"),
+            (
+                put,
+                r#""to": 1, "client": 2"#,
+                "request.new_client: it chooses",
+            ),
+            (get, r#""to": 1"#, "request.new_client: a further client"),
+        ] {
+            let json = format!(r#"{{"request": {{{operation}, {more}, "new_client": true}}}}"#);
+            assert!(said(&json).starts_with(start), "{}", said(&json));
+        }
     }
 
     #[test]

@@ -25,7 +25,7 @@ pub(super) const DELAY_US_MAX: u64 = 60_000_000;
 const REPLICAS_MAX: u16 = 51;
 pub(super) const MEBIBYTE: u32 = 1024 * 1024;
 /// The maximum number of workload clients. Client 1 is not one of them.
-pub(super) const WORKING_CLIENTS_MAX: u16 = 1_000;
+pub(crate) const WORKING_CLIENTS_MAX: u16 = 1_000;
 /// The maximum length of a key in any operation, regardless of the scenario's store settings.
 pub(super) const KEY_BYTES_MAX: u32 = 256;
 /// The maximum length of a value in any operation.

@@ -376,19 +376,17 @@ impl Draw<'_, '_> {
         operation: Operation,
         reads: Option<ReadMode>,
     ) {
-        let clients = self.future.world.view().clients;
-        let idle = clients.iter().find(|it| it.current.is_none() && !it.away);
+        let view = self.future.world.view();
+        let last_working = ClientId(1 + view.workload.clients);
+        let mut clients = view.clients.iter().filter(|it| it.id <= last_working);
+        let idle = clients.find(|it| it.current.is_none() && !it.away);
         let client = idle.map_or(ClientId(1), |it| it.id);
         if let Some(id) = at.filter(|_| idle.is_some_and(|it| it.believed_leader != at)) {
             let replica = id.into();
             self.future.act(Action::Mislead { client, replica });
         }
         let client = Some(client);
-        self.future.act(Action::Request {
-            client,
-            operation,
-            reads,
-        });
+        self.future.act(Action::request(client, operation, reads));
     }
 
     /// Disables a replica by isolating, crashing or pausing it, chosen at random among the faults that the

@@ -139,11 +139,11 @@ fn a_workload_that_grows_brings_clients_and_one_that_shrinks_lets_them_finish() 
 
 /// Returns a read request that any replica may answer.
 fn read(client: u16) -> Action {
-    Action::Request {
-        client: Some(ClientId(client)),
-        operation: Operation::Get { key: "x".into() },
-        reads: Some(ReadMode::ReadIndex { followers: true }),
-    }
+    Action::request(
+        Some(ClientId(client)),
+        Operation::Get { key: "x".into() },
+        Some(ReadMode::ReadIndex { followers: true }),
+    )
 }
 
 /// Returns, for each answer, the replica that gave it and its latency.

@@ -7,11 +7,7 @@ use raftarium_sim::action::Action;
 use super::{R1, R3, led_by_r1, put};
 
 fn ask(operation: Operation) -> Action {
-    Action::Request {
-        client: None,
-        operation,
-        reads: None,
-    }
+    Action::request(None, operation, None)
 }
 
 #[test]

@@ -99,19 +99,11 @@ fn what_is_refused_leaves_no_trace() {
             "no replica matches \"paused\"",
         ),
         (
-            Action::Request {
-                client: Some(ClientId(9)),
-                operation: get("x"),
-                reads: None,
-            },
+            Action::request(Some(ClientId(9)), get("x"), None),
             "there is no client 9",
         ),
         (
-            Action::Request {
-                client: None,
-                operation: get(""),
-                reads: None,
-            },
+            Action::request(None, get(""), None),
             "request.operation.get.key: must be 1 to 256 bytes, not 0",
         ),
     ] {

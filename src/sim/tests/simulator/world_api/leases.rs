@@ -56,11 +56,7 @@ fn apply(world: &mut World, actions: impl IntoIterator<Item = Action>) {
 /// Makes client 2 send a read to R1, whichever replica is leader.
 fn read_at_r1(world: &mut World) {
     let (client, replica) = (ClientId(2), R1.into());
-    let read = Action::Request {
-        client: Some(client),
-        operation: get("x"),
-        reads: None,
-    };
+    let read = Action::request(Some(client), get("x"), None);
     apply(world, [Action::Mislead { client, replica }, read]);
 }
 

@@ -8,6 +8,7 @@ mod commands;
 mod deaf;
 mod disks;
 mod door;
+mod further_clients;
 mod leases;
 mod network;
 mod notices;
@@ -61,14 +62,14 @@ pub(crate) fn seen(world: &World, id: ReplicaId) -> ReplicaView {
 }
 
 pub(crate) fn put(key: &str, value: &str) -> Action {
-    Action::Request {
-        client: None,
-        operation: Operation::Put {
+    Action::request(
+        None,
+        Operation::Put {
             key: key.into(),
             value: value.into(),
         },
-        reads: None,
-    }
+        None,
+    )
 }
 
 /// Returns the in-flight messages of one kind, in the order in which they were sent.

@@ -76,14 +76,14 @@ fn a_timeline_keeps_the_results_of_the_callers_requests_and_no_other_old_notice(
         "clients": { "attempts_max": 8 }
     }"#;
     let mut timeline = Timeline::new(Scenario::from_json(scenario).unwrap(), 7);
-    let put = Action::Request {
-        client: None,
-        operation: Operation::Put {
+    let put = Action::request(
+        None,
+        Operation::Put {
             key: "x".into(),
             value: "1".into(),
         },
-        reads: None,
-    };
+        None,
+    );
     let run = |timeline: &mut Timeline| {
         for _ in 0..5_000 {
             timeline.step().unwrap();

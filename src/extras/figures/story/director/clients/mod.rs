@@ -69,11 +69,7 @@ fn add_client(
 
     let operation = request.operation.clone();
     director.requests.all.push(request);
-    let sent = director.act(Action::Request {
-        client: Some(client),
-        operation,
-        reads,
-    })?;
+    let sent = director.act(Action::request(Some(client), operation, reads))?;
     Ok(*sent.first().expect("a new client sends at once"))
 }
 
