@@ -52,7 +52,10 @@ export default defineConfig(({ mode }) => ({
   optimizeDeps: { noDiscovery: true },
   clearScreen: false,
   // A run is saved with the viewer that the command line has, and the editor offers the core's examples.
-  server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/programs/judge", "../src/extras/figures/story/examples"] } },
+  server: {
+    host: "127.0.0.1",
+    fs: { allow: [".", "../src/cli/programs/judge", "../src/extras/figures/story/examples"] },
+  },
   preview: { host: "127.0.0.1" },
   define: CONSTANTS,
   build: {

@@ -79,7 +79,10 @@ function page(/** @type {string} */ code) {
     .replace('<script type="module">', (tag) => `<!--\n${notices.join("\n")}\n-->\n${tag}${code}`);
 }
 
-const generated = { "src/cli/programs/judge/viewer.html": page(await script()), ...(await notesAssets()) };
+const generated = {
+  "src/cli/programs/judge/viewer.html": page(await script()),
+  ...(await notesAssets()),
+};
 for (const [file, made] of Object.entries(generated)) {
   if (!process.argv.includes("--check")) {
     writeFileSync(here(`../../${file}`), made);

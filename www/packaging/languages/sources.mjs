@@ -18,7 +18,11 @@ export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 /** A package can be published only if it holds its own sentences. */
 const CATALOGUE = ["src/text/en", "src/raft/text/en", "src/sim/text/en"];
 const STAGES = "src/extras/judge/text/en/stages";
-const CONTENT = ["src/runs/lesson/chapters", "src/sim/scenario/shipped", "src/runs/lesson/scenarios"];
+const CONTENT = [
+  "src/runs/lesson/chapters",
+  "src/sim/scenario/shipped",
+  "src/runs/lesson/scenarios",
+];
 /** The fields of lessons and scenarios that a learner reads. */
 const CONTENT_FIELDS = [
   ...["title", "about", "lines", "section", "thesis", "say", "watch", "watch_task", "regions"],

@@ -24,7 +24,7 @@ function begin(lab: Laboratory, scenario = "first-election", us = 500_000): void
 }
 
 function put(lab: Laboratory): void {
-  lab.controller.requests.aimAtLeader();
+  lab.tellLeader();
   lab.submit(PUT);
 }
 

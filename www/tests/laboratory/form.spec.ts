@@ -2,7 +2,16 @@
 import type { ClientView, View } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { obstacleOf } from "../../src/base/text/waiting.js";
-import { call, expect, leaderOf, openElected, speedUp, test } from "../cluster.js";
+import {
+  call,
+  expect,
+  leaderOf,
+  openElected,
+  runFor,
+  setRequestOption,
+  speedUp,
+  test,
+} from "../cluster.js";
 
 test("a waiting request is given the reason that holds it up", () => {
   const voters = [1, 2, 3];
@@ -27,7 +36,7 @@ test("a waiting request is given the reason that holds it up", () => {
   expect(obstacleOf(cluster(1, []), { ...client, away: true }, true)).toBe("away");
 });
 
-test("three puts without a majority make three entries, and waiting requests are shown in one row", async ({
+test("requests without a majority queue, and are shown in one row", async ({
   sharedPage: page,
 }) => {
   const cluster = await openElected(page);
@@ -43,26 +52,24 @@ test("three puts without a majority make three entries, and waiting requests are
   await applyToFollowers("crash");
   const form = cluster.getByRole("form", { name: "Ask the cluster" });
   const put = form.getByRole("button", { name: "Put" });
+  await setRequestOption(cluster, "Send to", "the leader");
   for (const value of ["1", "2", "3"]) {
     await form.getByLabel("value", { exact: true }).fill(value);
     await put.click();
   }
-  expect(await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 3))).toEqual([
-    "x=1",
-    "x=2",
-    "x=3",
-  ]);
-  await form.getByRole("button", { name: "Get x" }).click();
-  await put.click();
+  await runFor(cluster, 100_000);
+  expect(
+    await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 3).filter(Boolean)),
+  ).toEqual(["x=1"]);
   // While the narrator explains, it counts the copies itself.
   await cluster.getByRole("button", { name: "Skip" }).click();
   const output = form.locator("output");
   await expect(output).toHaveText(
-    "Saving x = 1 … No majority can answer. R2 has 1 of 3 needed copies. 2 more wait: you send one request at a time.",
+    "Saving x = 1 … No majority can answer. R2 has 2 of 3 needed copies. 2 more wait: you send one request at a time. A leader's “Put here” skips the queue.",
   );
 
   await page.setViewportSize({ width: 360, height: 700 });
-  const brief = form.getByText("3 waiting: 1 of 3 copies");
+  const brief = form.getByText("3 waiting: 2 of 3 copies");
   await brief.scrollIntoViewIfNeeded();
   await expect(brief).toBeInViewport({ ratio: 0.99 });
   expect((await form.boundingBox())?.height).toBe((await put.boundingBox())?.height);
@@ -75,6 +82,38 @@ test("three puts without a majority make three entries, and waiting requests are
   await expect(output).toHaveText("Saved x = 3");
   await form.getByRole("button", { name: "Get x" }).click();
   await expect(output).toHaveText("Answer: x = 3");
+  await expect(form.getByText(/^in [\d.]+\sms$/)).toBeInViewport({ ratio: 0.99 });
+  // A screen reader gets the drawn answer, and no client that is not drawn.
+  await expect(cluster.locator("[data-subject^=client]")).toHaveAccessibleName(/x\sis\s3/);
+});
+
+test("“Send to” begins at the leader only for a client that gives up, and yields to the client's menu", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openElected(page);
+  const form = cluster.getByRole("form", { name: "Ask the cluster" });
+  const choice = form.locator("select").first();
+  const putAndGetTarget = async () => {
+    await form.getByRole("button", { name: "Put" }).click();
+    return call(cluster, ({ simulation }) => {
+      const action = simulation?.recording().interventions?.at(-1)?.action;
+      return action && "request" in action ? action.request.to : "no request";
+    });
+  };
+  expect(await putAndGetTarget()).toBeUndefined();
+  await call(cluster, ({ controller }) => {
+    controller.open(JSON.stringify({ seed: 1, clients: { attempts_max: 1 } }));
+    controller.time.jumpTo(1_000_000);
+  });
+  await expect(form).toHaveAttribute("data-adjusted");
+  await form.getByRole("button", { name: "More requests" }).click();
+  await expect(choice).toHaveValue("leader");
+  await page.keyboard.press("Escape");
+  expect(await putAndGetTarget()).toBe(await leaderOf(cluster));
+  await call(cluster, ({ controller }) =>
+    controller.attempt({ mislead: { client: 1, replica: 4 } }),
+  );
+  expect(await putAndGetTarget()).toBeUndefined();
 });
 
 test("stepping keeps the answer, also from a moment between two microseconds", async ({

@@ -102,11 +102,19 @@ export class Laboratory extends Driver {
     const { requests } = this.controller;
     requests.form = {
       key: "x",
-      chosenReads: undefined,
       setKey() {},
+      acted() {},
       takePut: () => ({ put: { key: "x", value: value() } }),
       send: (operation, target) => requests.submit(operation, { target }).catch(() => undefined),
     };
+  }
+
+  /** Lets the user's client know the leader, if there is one, as it does after a put. */
+  tellLeader(): void {
+    const { leader: replica, clients } = this.view;
+    if (replica !== undefined && replica !== clients[0]?.believed_leader) {
+      this.controller.attemptQuietly({ mislead: { client: 1, replica } });
+    }
   }
 
   /** Sends a request as the form does. */

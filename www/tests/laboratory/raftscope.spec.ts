@@ -157,15 +157,6 @@ test("a step back keeps an earlier request waiting for its answer", async ({ lab
   expect(await answer).toBe("written");
 });
 
-test("the client's own menu overrides the form's choice of the leader", ({ lab }) => {
-  wait(lab);
-  lab.apply({ mislead: { client: 1, replica: 4 } });
-  expect(lab.controller.requests.misledTo).toBe(4);
-  lab.controller.requests.aimAtLeader();
-  lab.drawFrame();
-  expect(lab.controller.requests.misledTo).toBeUndefined();
-});
-
 test("a frame shows the speed, and one press shows Figure 2's variables beside the logs", async ({
   sharedPage: page,
 }) => {
@@ -173,7 +164,7 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
   await cluster.getByRole("slider", { name: "Speed" }).click({ position: { x: 4, y: 12 } });
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.01);
   await button(cluster, "Put").click();
-  await expect.poll(async () => (await view(cluster)).clients[0]?.current?.asked).toBe(2);
+  await expect.poll(async () => (await view(cluster)).clients[0]?.current?.attempts).toBe(1);
   await expect(cluster.getByLabel("value", { exact: true })).toHaveValue("2");
 
   const menu = cluster.locator("raft-action-menu");
@@ -187,7 +178,7 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
   await expect(menu.locator("dl div")).toHaveText([
     "currentTerm 1",
     "votedFor R2",
-    "log[] 4 entries",
+    "log[] 3 entries",
     "commitIndex 1",
     "lastApplied 1",
     /^nextIndex\[\] R1:\d R3/,

@@ -158,7 +158,7 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     const first = Array.from({ length: index }, (_, before) => before + 1).find((it) =>
       same(world.entry(leader, it)?.command, entry?.command),
     );
-    const commits = ["commit", "inherited", "repeat", "overwrites"].includes(kind);
+    const commits = ["commit", "inherited", "repeat", "overwrites", "overtaken"].includes(kind);
     return (
       same(entry?.command?.operation, fact.operation) &&
       commits === at(leader).commit_index >= index &&
@@ -181,6 +181,22 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return request?.asked === fact.replica && fact.leads === (newest === fact.replica);
     case "retry":
       return request?.asked === fact.replica && now_us - request.since_us >= 500_000;
+    case "tries_others":
+      return request?.asked && !runs(request.asked) && now_us - request.since_us >= 500_000;
+    case "to_down":
+      return request?.asked === fact.replica && !runs(fact.replica);
+    case "to_deposed":
+      return (
+        request?.asked === fact.replica &&
+        at(fact.replica).role === "leader" &&
+        newest !== fact.replica
+      );
+    case "to_leader_via":
+      return (
+        request?.asked === newest &&
+        newest === fact.replica &&
+        clients[0]?.believed_leader === newest
+      );
     case "unanswered":
       return request?.asked === fact.replica && fact.isDown !== runs(fact.replica);
     case "still_travels":
@@ -189,8 +205,12 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return copies().some(({ from, to }) => from === fact.leader && to === fact.replica);
     case "keeps_asking":
       return request && request.attempts > 1;
-    case "redirect":
     case "answer":
+      return (
+        same(clients.find(({ id }) => id === fact.client)?.current?.operation, fact.operation) &&
+        hasMessage(world, fact.replica)
+      );
+    case "redirect":
     case "forward":
     case "read_index":
       return same(request?.operation, fact.operation) && hasMessage(world, fact.replica);

@@ -30,7 +30,7 @@ function after(lab: Laboratory, action: Action, until?: Fact["kind"]): Reading[]
 }
 
 function put(lab: Laboratory, until?: Fact["kind"]): Reading[] {
-  lab.controller.requests.aimAtLeader();
+  lab.tellLeader();
   lab.submit(PUT);
   return read(lab, until);
 }

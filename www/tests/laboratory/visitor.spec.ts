@@ -9,6 +9,7 @@ import { hasConsequences } from "../../src/model/core/narrator/faults.js";
 import { holdsTime } from "../../src/model/core/narrator/line.js";
 import { factText, outcomeText } from "../../src/model/core/narrator/sentences.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { endingIn } from "../../src/model/core/world/details.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { FIRST_SEED, generator, seeds } from "../wide.js";
@@ -24,7 +25,7 @@ const PINNED_SEEDS = [
   152_833_234,
   // A leader is elected while the first of several queued requests is being told.
   356_141_201,
-  // A step back stops where “Put here” has delivered the form's earlier request.
+  // A step back stops at a “Put here” beside the form's earlier request.
   356_141_212,
   // A step back reaches the start of a link's run, where the line lists the actions.
   815_436_275,
@@ -42,7 +43,6 @@ function actionsOf(
   lab.addForm(() => "direct");
   return {
     put() {
-      controller.requests.aimAtLeader();
       lab.submit({ put: { key: "x", value: String(below(1000)) } });
       play(below(70));
     },
@@ -95,36 +95,31 @@ function actionsOf(
 
 const pair = (operation: Operation) => "put" in operation && `x = ${operation.put.value}`;
 
-/** Returns the pair of the latest request. Without a majority, the form's own put may be handed over directly too. */
-function lastPair(notices: readonly Notice[]) {
-  const action = notices.map(actionIn).findLast((action) => action && "request" in action);
-  return action && "request" in action && pair(action.request.operation);
-}
-
 function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
   const waiting = lab.view.clients[0]?.current?.operation;
   if (waiting) {
     return new RegExp(pair(waiting) ? `^Saving ${pair(waiting)} ` : "^Reading x ");
   }
-  const what = notices.findLast(
-    ({ what }) => "answered" in what || ("done" in what && "request" in what.done.action),
+  const sent = notices.map(actionIn).findLast((action) => action && "request" in action);
+  if (!sent || !("request" in sent)) {
+    return /^$/;
+  }
+  const { client = 1, operation, new_client } = sent.request;
+  const what = endingIn(
+    notices.slice(notices.findLastIndex((it) => actionIn(it) === sent)),
+    client,
   )?.what;
   if (!what || !("answered" in what)) {
-    const client =
-      what && "done" in what && "request" in what.done.action && what.done.action.request.client;
-    const isCommitted = lab.view.replicas.some(({ id, commit_index }) =>
-      lab.simulation
-        .replica(id, 1000)
-        .entries.some(({ index, command }) => index <= commit_index && command?.client === client),
+    return new RegExp(
+      `^C${client}: ${what ? `${pair(operation)} is not` : `Saving ${pair(operation)} `}`,
     );
-    return what ? new RegExp(`^${isCommitted ? "Committed" : "Sent"} ${lastPair(notices)}`) : /^$/;
   }
   const last = what.answered;
   if (typeof last.answer === "object" && "value" in last.answer) {
     const { value } = last.answer.value;
     return new RegExp(value === undefined ? "^x has no value$" : `^Answer: x = ${value}$`);
   }
-  return new RegExp(`^Saved ${pair(last.operation)}$`);
+  return new RegExp(`^${new_client ? `C${client}: ` : ""}Saved ${pair(last.operation)}$`);
 }
 
 /** True if the line must not go on showing an earlier sentence after this notice. */
@@ -150,14 +145,6 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
     (notice) => noticeWeight(notice) > 0 && !("committed" in notice.what),
   );
   const latest = notable.filter(({ event }) => event === notable.at(-1)?.event);
-  const actions = latest.flatMap(({ what }) => ("done" in what ? [what.done.action] : []));
-  // “Put here” first delivers the form's earlier request, which is an action of its own.
-  const endsDirectPut =
-    actions.some((action) => "deliver" in action || "leave" in action) &&
-    notices
-      .flatMap((notice) => actionIn(notice) ?? [])
-      .slice(-2)
-      .some((action) => "leave" in action);
   const { run, told } = lab.controller.state;
   // The list may end with facts that an action has cut off. Those were never shown, and have no slide.
   const conclusion = [told?.at(-1), told?.findLast(({ slide }) => slide)].find(
@@ -173,9 +160,6 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
     expect(line, trail).toBe(textIn(runSummary(run.recorded, run.scenario.timing.tick_us)));
   } else if (notable.length === 0) {
     expect(line, trail).toBe(factText({ kind: "opening" }));
-  } else if (endsDirectPut) {
-    // The actions of “Put here” are one event for the reader.
-    expect(line, trail).toContain(`put ${lastPair(notices)}`);
   } else {
     expect(
       latest.map((notice) => textIn(outcomeText(notice))),

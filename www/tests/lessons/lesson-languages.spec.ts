@@ -3,8 +3,8 @@
 import { expect, test } from "@playwright/test";
 import { pseudoLanguage } from "../../packaging/languages/catalogue.mjs";
 import { ENGLISH, Language, withLanguage } from "../../src/base/text/language.js";
-import { withGuide } from "../../src/features/guide/controller.js";
 import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
+import { withGuide } from "../../src/features/guide/controller.js";
 import { endingsAt, endUsOf } from "../../src/features/guide/endings/ending.js";
 import { panelText } from "../../src/features/guide/endings/panel.js";
 import { wordMarker } from "../../src/features/guide/glossary.js";

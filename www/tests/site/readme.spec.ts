@@ -129,7 +129,10 @@ test("each cluster that a README or the manual recommends has text for a missing
 test("the other scripts and styles for a host's page name their encoding, or are ASCII", () => {
   expect(languageFile("zh-Hans")[0]).toBe("\ufeff");
   for (const name of ["figure.css", "stepper.js"]) {
-    const text = readFileSync(new URL(`../../../src/extras/figures/adapters/${name}`, import.meta.url), "utf8");
+    const text = readFileSync(
+      new URL(`../../../src/extras/figures/adapters/${name}`, import.meta.url),
+      "utf8",
+    );
     expect(text).not.toMatch(/\P{ASCII}/u);
   }
 });

@@ -103,7 +103,9 @@ test("a live cluster names the no-op as a changed rule only if the story had non
 
 test("the examples have no English outside the catalogue", () =>
   inLanguage(PSEUDO, () => {
-    const files = readdirSync(new URL("../../../src/extras/figures/story/examples", import.meta.url));
+    const files = readdirSync(
+      new URL("../../../src/extras/figures/story/examples", import.meta.url),
+    );
     const examples = files.map((file) => example(file.replace(".txt", "")));
     const others = [
       FAULTS.replaceAll(/^>.*/gm, ">"),

@@ -3,7 +3,10 @@ import { readFileSync } from "node:fs";
 import { initSync, performStory } from "../../pkg/raftarium.js";
 
 export function example(name: string): string {
-  return readFileSync(new URL(`../../../src/extras/figures/story/examples/${name}.txt`, import.meta.url), "utf8");
+  return readFileSync(
+    new URL(`../../../src/extras/figures/story/examples/${name}.txt`, import.meta.url),
+    "utf8",
+  );
 }
 
 export const FAULTS = `replicas: a b c

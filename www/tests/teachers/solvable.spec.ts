@@ -33,7 +33,7 @@ import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect, test } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { type Learner, withLearner } from "../lessons/learner.js";
-import { listenersIn } from "../rendered.js";
+import { listenersIn, textIn, textsIn } from "../rendered.js";
 import { generator, seeds } from "../wide.js";
 
 const KEYS = ["x", "y", "a key"];
@@ -107,7 +107,7 @@ class Teacher {
     this.wait(200_000);
     this.#learner.controller.attempt({ isolate: { replica: old } });
     this.wait(1_000_000);
-    this.send({ put: { key, value: "2" } });
+    this.send({ put: { key, value: "2" } }, { target: this.leader });
     this.wait(200_000);
     this.send({ get: { key } }, { target: old, reads: READ_INDEX });
   }
@@ -232,7 +232,7 @@ test(
 );
 
 test(
-  "a put needs no permission and is not counted, whatever it records, but a crash does",
+  "a put needs no permission and is not counted, even from a further client, but a crash does",
   withLearner((learner) => {
     const teacher = new Teacher(learner, 1);
     const followers = [1, 2, 3, 4, 5].filter((id) => id !== teacher.leader);
@@ -240,12 +240,49 @@ test(
       learner.controller.attempt({ crash: { replica } });
     }
     teacher.send({ put: { key: "x", value: "1" } });
-    teacher.send({ put: { key: "y", value: "5" } });
-    expect(learner.simulation.recording().interventions?.length).toBeGreaterThan(10);
+    const operation = { put: { key: "y", value: "5" } };
+    learner.controller.requests.sendAt(teacher.leader, { request: { operation } });
     const make = (changes: Partial<Draft>) => teacher.make("uncommitted", "y=5", changes);
     expect(make({ actions: 2 }).doubt).toBe(words.not_within);
     expect(make({ may: ["links"] }).doubt).toBe(words.not_within);
     expectSolved(learner, make({ actions: 3 }));
+  }),
+);
+
+test(
+  "a solution from version 0.10.0 with a press of seven actions can still be pressed",
+  withLearner((learner) => {
+    const saved = (name: string) =>
+      readFileSync(new URL(`../../../tests/saved/files/0.10.0/${name}`, import.meta.url), "utf8");
+    const teacher = new Teacher(learner, 1);
+    learner.controller.open(saved("two-puts.link"));
+    learner.drawFrame();
+    const made = teacher.make("uncommitted", "y=5", { actions: 3 });
+    expect(fileOf(made.basis, made.draft).trim()).toBe(saved("two-puts-exercise.json").trim());
+    expectSolved(learner, made);
+  }),
+);
+
+test(
+  "the form shows no older answer after a button has sent another client's put",
+  withLearner((learner) => {
+    const file = new URL("../../src/features/grading/ready/stale-read.json", import.meta.url);
+    const exercise = { ...JSON.parse(readFileSync(file, "utf8")), own_seed: false };
+    learner.controller.open(exerciseLink(JSON.stringify(exercise)));
+    learner.guide.open();
+    learner.drawFrame();
+    const bar = Object.assign(new RaftGuideBar(), { controller: learner.controller });
+    const press = (label: string) => {
+      listenersIn(bar.render())
+        .find(({ text }) => textIn(text) === label)
+        ?.call({});
+      learner.goTo(learner.view.now_us + 200_000);
+      return textsIn(bar.render(), "output").join();
+    };
+    expect(press("Another client puts x = 1")).toBe("");
+    expect(learner.view.clients[1]?.latest?.ending).toBeDefined();
+    expect(press("Read x")).toMatch(/^get x → 1/);
+    expect(press("Another client puts x = 1")).toBe("");
   }),
 );
 

@@ -14,7 +14,12 @@ import { TABLES_MODULE } from "../../base/wasm/modules.js";
 import type { RaftEditorPage } from "../../features/authoring/story/editor/raft-editor-page.js";
 import { STORY_PLAYER } from "../../features/authoring/story/raft-story.js";
 import type { RaftTeachers } from "../../features/grading/raft-teachers.js";
-import { destinationIn, pageIn, pageText, placeText } from "../../features/guide/chapters/course.js";
+import {
+  destinationIn,
+  pageIn,
+  pageText,
+  placeText,
+} from "../../features/guide/chapters/course.js";
 import { ALL_CHAPTERS } from "../../features/guide/chapters/loading.js";
 import { fragmentOf, isExercise } from "../../features/guide/exercise/exercise.js";
 import type { RaftOwn } from "../../features/own/raft-own.js";

@@ -3,8 +3,8 @@ import lessons from "../../../../src/text/en/lessons.json" with { type: "json" }
 import words from "../../../../src/text/en/titles.json" with { type: "json" };
 import { inLanguageOf, watchLanguage } from "../../base/languages/languages.js";
 import { say, translated } from "../../base/text/say.js";
-import type { GuidedController } from "../../features/guide/controller.js";
 import { EXAM } from "../../features/guide/chapters/course.js";
+import type { GuidedController } from "../../features/guide/controller.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 
 /** The pages without the cluster, by their fragments. The first match counts. */

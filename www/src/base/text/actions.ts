@@ -108,11 +108,18 @@ const ACTIONS: Cases<Action, string> = {
     say(words.hold_next, { from: targetName(from), to: targetName(to), time: duration(for_us) }),
 
   // --- to a client ---
-  request: ({ client = PERSON, operation, reads }) => {
+  request: ({ client, operation, reads, to, new_client }) => {
     const request = joined("phrases", [operationText(operation), reads && readsText(reads)]);
-    return client === PERSON
-      ? say(words.you_request, { request })
-      : say(words.request, { client: clientName(client), request });
+    const replica = to && targetName(to);
+    if (!new_client && (client ?? PERSON) === PERSON) {
+      return replica
+        ? say(words.you_request_at, { replica, request })
+        : say(words.you_request, { request });
+    }
+    const sender = client ? clientName(client) : words.further_client;
+    return replica
+      ? say(words.request_at, { client: sender, replica, request })
+      : say(words.request, { client: sender, request });
   },
   leave: ({ client }) =>
     client === PERSON ? words.you_leave : say(words.leave, { client: clientName(client) }),

@@ -93,8 +93,8 @@ function waysOf(
 }
 
 /** Describes a client for screen readers, such as "Client 2, C2: put x = 1, disconnected". */
-export function clientLabel({ id, current, away }: ClientView): string {
-  const doing = current ? operationText(current.operation) : words.idle;
+export function clientLabel({ id, current, away }: ClientView, answer?: string): string {
+  const doing = current ? operationText(current.operation) : (answer ?? words.idle);
   return say(words.client, {
     id,
     name: clientName(id),
@@ -103,8 +103,8 @@ export function clientLabel({ id, current, away }: ClientView): string {
 }
 
 /** Describes a client for a tooltip, such as "C2: put x = 1, 3 operations waiting". */
-export function clientText({ id, current, queued }: ClientView): string {
-  const doing = current ? operationText(current.operation) : words.idle;
+export function clientText({ id, current, queued }: ClientView, answer?: string): string {
+  const doing = current ? operationText(current.operation) : (answer ?? words.idle);
   const behind = queued > 0 && counted(words.operations_waiting, queued);
   return labelled(clientName(id), joined("phrases", [doing, behind]));
 }

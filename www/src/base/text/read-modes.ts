@@ -24,11 +24,6 @@ export function readModeName(mode: ReadMode): ReadModeName {
   });
 }
 
-/** True if a client sends this kind of read to a random replica, whichever one the user has chosen. */
-export function goesAnywhere(mode: ReadMode | undefined): boolean {
-  return mode !== undefined && readModeName(mode) === "followers";
-}
-
 /**
  * Returns the clock drift that a lease mode tolerates, in parts per million. For any other mode,
  * returns the default bound.

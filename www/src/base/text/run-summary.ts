@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/actions.json" with { type: "json" };
 import type { Intervention } from "../../../pkg/raftarium.js";
 import { actionText } from "./actions.js";
-import { directPutText, joinPuts } from "./events/direct-puts.js";
+import { mainActions } from "./presses.js";
 import { joined, say } from "./say.js";
 
 /** A summary names at most this many actions, so that it fits the narrator's line. */
@@ -10,11 +10,11 @@ const NAMED_MAX = 3;
 
 /** Returns the actions as their author saw them, each with its sentence. */
 export function describedActions(actions: readonly Intervention[], tickUs: number | undefined) {
-  return joinPuts(actions, ({ action }) => action)
+  return mainActions(actions)
     .filter(({ action }) => !("mislead" in action))
     .map((done) => ({
       ...done,
-      text: done.put ? directPutText(done.put) : actionText(done.action, tickUs),
+      text: actionText(done.action, tickUs),
     }));
 }
 

@@ -11,7 +11,8 @@ export const formStyle = css`
     height: var(--_target);
   }
   .verbs,
-  .answer {
+  .answer,
+  .outcome {
     display: contents;
   }
   .you {
@@ -86,10 +87,6 @@ export const formStyle = css`
     padding: 0.25rem 0.5rem;
     color: var(--_muted);
   }
-  .menu [role="note"] {
-    display: block;
-    padding-inline: 0.5rem;
-  }
   .menu :is(input, select) {
     color: var(--_ink);
   }
@@ -122,8 +119,17 @@ export const formStyle = css`
     font-size: 0.75rem;
   }
   /* The button stands directly after the answer. */
-  [data-state="answered"] {
-    flex: 0 1 auto;
+  .outcome:has(.took) {
+    display: grid;
+    min-width: 0;
+  }
+  output:has(+ .took) {
+    max-height: calc(var(--_target) - 0.25rem);
+  }
+  .took {
+    color: var(--_muted);
+    line-height: 1;
+    white-space: nowrap;
   }
   button.replay {
     flex: none;
@@ -246,6 +252,7 @@ export const formStyle = css`
       max-width: 40cqi;
     }
     output:not([data-state="none"]),
+    .outcome,
     .brief {
       flex-basis: 100%;
     }

@@ -7,18 +7,19 @@ import { html, nothing, type PropertyValues } from "lit";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
-import type { Operation, ReadMode } from "../../../pkg/raftarium.js";
+import type { Action, Operation, ReadMode } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
 import { datum, replicaName, sentenceCase } from "../../base/text/names.js";
 import {
   driftOf,
-  goesAnywhere,
   type ReadModeName,
   readModeNames,
   readModeOf,
 } from "../../base/text/read-modes.js";
 import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
+import { PERSON } from "../../base/wasm/person.js";
+import type { Choices } from "../../model/core/requests.js";
 import type { State } from "../../model/core/state.js";
 import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
@@ -42,7 +43,7 @@ export class RaftClientForm extends Part {
     hasStage: { attribute: false },
     key: { state: true },
     reads: { state: true },
-    target: { state: true },
+    chosen: { state: true },
     unsent: { state: true },
     refusal: { state: true },
   };
@@ -60,8 +61,8 @@ export class RaftClientForm extends Part {
   declare key: string;
   /** The read mode for a get. */
   declare private reads: Reads;
-  /** The replica that gets the requests. By default, the leader gets them. */
-  declare private target: number | undefined;
+  /** The user's choice under “Send to”, once there is one in this run. */
+  declare private chosen: Pick<Choices, "target"> | undefined;
   /** The latest request, until a frame shows it. */
   declare private unsent: Operation | undefined;
   /** The reason why the latest request was not sent. */
@@ -80,9 +81,6 @@ export class RaftClientForm extends Part {
   override willUpdate(): void {
     if (this.isConnected) {
       this.controller.requests.form = this;
-    }
-    if (this.#readsAnywhere) {
-      this.target = undefined;
     }
   }
 
@@ -121,6 +119,19 @@ export class RaftClientForm extends Part {
     this.key = key;
   }
 
+  /** The client's own menu directs its next request, which “Send to” must not override. */
+  acted(action: Action): void {
+    if ("mislead" in action && action.mislead.client === PERSON) {
+      this.chosen = {};
+    }
+  }
+
+  /** A client with few attempts would give up before it has found the leader. */
+  get #target(): Choices["target"] {
+    const hasFewAttempts = this.controller.state.run?.scenario.clients.attempts_max;
+    return this.chosen ? this.chosen.target : hasFewAttempts ? "leader" : undefined;
+  }
+
   /** Returns the put that the fields describe, and offers the next number. Without a key, asks for one. */
   takePut(): Operation | undefined {
     if (!this.#field("key").reportValidity()) {
@@ -139,8 +150,7 @@ export class RaftClientForm extends Part {
     const request = this.#request();
     const put = () => this.#put();
     const get = say(words.get_button, { key: key && datum(key) });
-    const adjusted =
-      (this.target ?? this.controller.requests.misledTo) !== undefined || this.reads !== "as_set";
+    const adjusted = this.#target !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
     return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
       <b class="you">${personIcon}${words.you}</b>
@@ -159,9 +169,12 @@ export class RaftClientForm extends Part {
         ${menu(words.more_requests, this.#more(request))}
       </div>
       <div class="answer">
-        ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
-        ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
-        <output aria-live="off" data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+        ${request ? nothing : html`<span class="hint">${this.#target === "leader" ? words.hint_at_leader : words.hint}</span>`}
+        <div class="outcome">
+          ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
+          <output aria-live="off" data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+          ${request?.took ? html`<small class="took" title=${words.took_about}>${request.took}</small>` : nothing}
+        </div>
         ${request?.state === "answered" ? this.#replayButton() : nothing}
       </div>
     </div>`;
@@ -184,7 +197,7 @@ export class RaftClientForm extends Part {
       this.refusal = undefined;
     }
     if (before.run !== after.run) {
-      this.target = undefined;
+      this.chosen = undefined;
     }
   }
 
@@ -228,19 +241,14 @@ export class RaftClientForm extends Part {
       <hr />
       <label title=${controls.at_about} @keydown=${keepKeys}>
         <span>${words.send_to}</span>
-        ${select(
-          this.target ?? this.controller.requests.misledTo,
-          [[undefined, controls.at_any], ...targets],
+        ${select<Choices["target"]>(
+          this.#target,
+          [[undefined, controls.at_known], ["leader", controls.at_leader], ...targets],
           (target) => {
-            this.target = target;
-            if (target === undefined && this.controller.requests.misledTo) {
-              this.controller.requests.aimAtLeader();
-            }
+            this.chosen = { target };
           },
-          this.#readsAnywhere,
         )}
       </label>
-      ${this.#readsAnywhere ? html`<small role="note">${words.target_ignored}</small>` : nothing}
       <div title=${controls.read_about} @keydown=${keepKeys}>
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
           this.reads = reads;
@@ -269,22 +277,18 @@ export class RaftClientForm extends Part {
   }
 
   /** The read mode chosen for a get, or `undefined` if the cluster's settings decide. */
-  get chosenReads(): ReadMode | undefined {
+  get #chosenReads(): ReadMode | undefined {
     const set = this.controller.frame?.view.protocol.reads ?? { log: {} };
     return this.reads === "as_set" ? undefined : readModeOf(this.reads, driftOf(set));
   }
 
-  get #readsAnywhere(): boolean {
-    return goesAnywhere(this.chosenReads ?? this.controller.frame?.view.protocol.reads);
-  }
-
-  async send(operation: Operation, target = this.target) {
+  async send(operation: Operation, target = this.#target) {
     if (!this.#field("key").reportValidity()) {
       return;
     }
     this.refusal = undefined;
     const { controller } = this;
-    const reads = "get" in operation ? this.chosenReads : undefined;
+    const reads = "get" in operation ? this.#chosenReads : undefined;
     this.unsent = operation;
     try {
       await controller.requests.submit(operation, { target, reads });

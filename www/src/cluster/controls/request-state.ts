@@ -3,12 +3,21 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/form.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
-import type { Answer, ClientView, Notice, Operation, View } from "../../../pkg/raftarium.js";
+import type {
+  Answer,
+  ClientView,
+  Notice,
+  Operation,
+  RequestView,
+  View,
+} from "../../../pkg/raftarium.js";
 import { noticeText } from "../../base/text/events/notices.js";
 import {
   answerText,
   assignmentText,
+  clientName,
   datum,
+  duration,
   operationText,
   replicaName,
 } from "../../base/text/names.js";
@@ -16,24 +25,22 @@ import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { hasCommitted } from "../../model/core/direct-answers.js";
 import { copiesOf } from "../../model/core/narrator/hops.js";
 import { isGenerated } from "../../model/core/narrator/line.js";
 import { copiesText, weakest } from "../../model/core/narrator/sentences.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
-import { directPutIn } from "../../model/core/world/details.js";
+import { lastAsked } from "../../model/core/world/details.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
 
-/** The direct puts that were seen committed, since a busy log soon hides their entries. A seek makes new notices. */
-const committedPuts = new WeakSet<Notice>();
-
 export interface RequestState {
-  readonly state: "waiting" | "answered" | "sent" | "failed";
+  readonly state: "waiting" | "answered" | "failed";
   readonly text: unknown;
   /** A few words that replace the text in a narrow form. */
   readonly brief?: unknown;
+  /** The simulated time that an answer has taken. */
+  readonly took?: string;
 }
 
 /**
@@ -41,14 +48,33 @@ export interface RequestState {
  * link. `unsent` is a request that no frame has shown yet.
  */
 export function requestState(
-  { frame, playing, isStepping, run, ending, line }: State,
+  { frame, playing, isStepping, run, line }: State,
   unsent?: Operation,
 ): RequestState | undefined {
   // A user who steps needs no hint at “Play”.
   const goesOn = playing || Boolean(isStepping);
   // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
-  return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending, run));
+  const client = frame && lastAsked(frame.view);
+  if (underWay || unsent || !client) {
+    return underWay ?? (unsent && sent(unsent));
+  }
+  const { id, current, latest } = client;
+  const state = current ? sentOnce(current, goesOn) : latest?.ending && ended(latest.ending);
+  const named = (text: unknown) => text && shown(words.of_client, { client: clientName(id), text });
+  return state && id !== PERSON
+    ? { ...state, text: named(state.text), brief: named(state.brief) }
+    : state;
+}
+
+/** Describes the put for which a further client waits. */
+function sentOnce({ operation }: RequestView, playing: boolean): RequestState {
+  const { text } = sent(operation);
+  return {
+    state: "waiting",
+    text: html`${text} <em>${playing ? words.sent_once : words.paused}</em>`,
+    brief: text,
+  };
 }
 
 /** Describes a request that has just been handed to the client. */
@@ -88,10 +114,11 @@ function waiting(
   const copies =
     counts && lacksMajority && current ? copiesState(run, view, current.sequence) : undefined;
   const reason = copies?.brief ?? (obstacle ? words[`${obstacle}_briefly`] : words.one_at_a_time);
+  const queue = [counted(words.queued, queued), client.has_queued_put && words.skips_queue];
   return {
     state: "waiting",
     text: html`${first} ${obstacle && html`<em>${joined("sentences", [words[obstacle], copies?.text])}</em>`}
-      ${current && queued > 0 ? html`<small>${counted(words.queued, queued)}</small>` : nothing}`,
+      ${current && queued > 0 ? html`<small>${joined("sentences", queue)}</small>` : nothing}`,
     brief: obstacle || count > 1 ? say(words.waiting_briefly, { count, reason }) : underWay,
   };
 }
@@ -127,28 +154,16 @@ function copiesState(run: RunningWorld, view: View, sequence: number) {
   };
 }
 
-/** Describes a request that was answered, given up, or handed directly to a replica. */
-function ended(ending: Notice, run: RunningWorld | undefined): RequestState {
-  const put = directPutIn(ending);
-  if (put) {
-    const pair = bold(put.key, put.value);
-    if (
-      committedPuts.has(ending) ||
-      run?.look((world) => hasCommitted(world, world.view(), put.client))
-    ) {
-      committedPuts.add(ending);
-      return { state: "sent", text: shown(words.handed_over_committed, { pair }) };
-    }
-    return {
-      state: "sent",
-      text: shown(words.handed_over, { pair }),
-      brief: shown(words.handed_over_briefly, { pair }),
-    };
-  }
+/** Describes a request that was answered or given up. */
+function ended(ending: Notice): RequestState {
   const { what } = ending;
-  return "answered" in what
-    ? answered(what.answered.operation, what.answered.answer)
-    : { state: "failed", text: noticeText(ending) };
+  if ("answered" in what) {
+    const { operation, answer, took_us } = what.answered;
+    return { ...answered(operation, answer), took: say(words.took, { time: duration(took_us) }) };
+  }
+  const operation = "gave_up" in what && what.gave_up.new_client && what.gave_up.operation;
+  const pair = operation && "put" in operation && bold(operation.put.key, operation.put.value);
+  return { state: "failed", text: pair ? shown(words.unconfirmed, { pair }) : noticeText(ending) };
 }
 
 export function answered(operation: Operation, answer: Answer): RequestState {

@@ -4,9 +4,9 @@ import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
-import { directPutText, joinPuts } from "../../base/text/events/direct-puts.js";
 import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { keepPairs, seconds } from "../../base/text/names.js";
+import { mainActions } from "../../base/text/presses.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { factText } from "../../model/core/narrator/sentences.js";
@@ -303,8 +303,8 @@ export class RaftNarrationPanel extends Part {
   }
 
   #plot({ recorded }: RunningWorld) {
-    const plot = joinPuts(recorded, ({ action }) => action).filter(
-      ({ action }) => !isRoutine(action),
+    const plot = mainActions(recorded).filter(
+      ({ action }) => !isRoutine(action) || ("request" in action && action.request.new_client),
     );
     if (plot.length === 0) {
       return nothing;
@@ -312,7 +312,7 @@ export class RaftNarrationPanel extends Part {
     return html`<h3>${words.what_was_done}</h3>
       <ol>
         ${plot.slice(0, ACTIONS_MAX).map(
-          ({ after_events, at_us, action, put }) => html`<li>
+          ({ after_events, at_us, action }) => html`<li>
             <button class="moment"
               title=${words.go_to_the_moment_before}
               aria-label=${say(words.to, { time: seconds(at_us) })}
@@ -320,7 +320,7 @@ export class RaftNarrationPanel extends Part {
             >
               ${seconds(at_us)}
             </button>
-            <span>${put ? keepPairs(directPutText(put)) : this.#actionText(action)}</span>
+            <span>${this.#actionText(action)}</span>
           </li>`,
         )}
       </ol>

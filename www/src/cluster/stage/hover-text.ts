@@ -9,6 +9,7 @@ import { joined } from "../../base/text/say.js";
 import { findMessage } from "../../base/wasm/in-flight.js";
 import type { Frame } from "../../model/core/session.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { Client } from "../../picture/scene/scene.js";
 import type { Subject } from "../../picture/scene/subject.js";
 
 /** Returns the tooltip text, or `undefined` if the subject no longer exists. */
@@ -40,7 +41,7 @@ export function hoverText(subject: Subject, { view, messages }: Frame, run: Runn
       return `${replicaName(subject.from)} – ${replicaName(subject.to)}`;
     case "client": {
       const client = view.clients.find(({ id }) => id === subject.id);
-      return client && clientText(client);
+      return client && clientText(client, drawn.find(({ id }) => id === client.id)?.state?.text);
     }
   }
 }

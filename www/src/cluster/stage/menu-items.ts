@@ -2,7 +2,7 @@
 import actions from "../../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
-import type { Action, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { Action, ReplicaView, View } from "../../../pkg/raftarium.js";
 import {
   type ActionItem,
   clientActions,
@@ -12,14 +12,11 @@ import {
 } from "../../base/text/action-menus.js";
 import { messageText } from "../../base/text/messages.js";
 import { clientName, replicaName, sentence, stateName } from "../../base/text/names.js";
-import { goesAnywhere } from "../../base/text/read-modes.js";
 import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import { PERSON } from "../../base/wasm/person.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
-import { isBusy } from "../../model/core/request-presses.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -55,15 +52,10 @@ export interface Menu {
 
 /**
  * Returns the menu for a subject, with a reason for each refused action. Returns `undefined` for a
- * log entry, which has no menu, and for a replica or message that no longer exists. `reads` is the form's read mode.
+ * log entry, which has no menu, and for a replica or message that no longer exists.
  */
-export function menuFor(
-  subject: Subject,
-  frame: Frame,
-  state: State,
-  reads?: ReadMode,
-): Menu | undefined {
-  const menu = wholeMenu(subject, frame, state, reads);
+export function menuFor(subject: Subject, frame: Frame, state: State): Menu | undefined {
+  const menu = wholeMenu(subject, frame, state);
   const refused = (item: MenuItem) => {
     const action = "action" in item ? item.action : item.needs;
     const reason = action && state.run?.look((world) => world.refusal(action));
@@ -86,12 +78,7 @@ export function choose(item: MenuItem, subject: Subject, controller: Controller)
   }
 }
 
-function wholeMenu(
-  subject: Subject,
-  { view, messages }: Frame,
-  state: State,
-  reads?: ReadMode,
-): Menu | undefined {
+function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): Menu | undefined {
   const { selected } = state;
   switch (subject.kind) {
     case "replica": {
@@ -114,7 +101,7 @@ function wholeMenu(
           ],
           items: [
             ...withSelection(replicaActions(replica, view, selected), state, subject),
-            ...shortcuts(replica, view, reads),
+            ...shortcuts(replica),
             ...healAll(view),
           ],
         }
@@ -160,37 +147,25 @@ function countBetween(messages: Frame["messages"], ends: readonly number[]): num
 }
 
 /** Returns the items that send the form's requests to a replica, and the one that crashes and restarts it. */
-function shortcuts(
-  { id: replica, status, role }: ReplicaView,
-  view: View,
-  reads = view.protocol.reads,
-): MenuItem[] {
-  const item = (name: "reboot" | "request" | "get", run: Command["run"], refused?: string) => ({
+function shortcuts({ id: replica, status }: ReplicaView): MenuItem[] {
+  const item = (name: "reboot" | "request" | "get", run: Command["run"]) => ({
     name,
     label: menuWords[name],
     what: menuWords[`${name}_what`],
     group: actions.group_machine,
     command: { run },
-    needs: name === "reboot" ? { crash: { replica } } : { mislead: { client: PERSON, replica } },
-    refused,
+    needs:
+      name === "reboot"
+        ? { crash: { replica } }
+        : { request: { operation: { get: { key: "x" } } } },
   });
   const reboot = item("reboot", (controller) => {
     controller.press({ crash: { replica } }, { restart: { replica } });
   });
-  const waiting = isBusy(view) ? menuWords.still_waiting : undefined;
   return [
     ...(status === "running" ? [reboot] : []),
-    // A leader takes further puts from other clients, even if it has been deposed.
-    item(
-      "request",
-      ({ requests }) => requests.putHere(replica),
-      role === "leader" && status === "running" ? undefined : waiting,
-    ),
-    item(
-      "get",
-      ({ requests }) => requests.getHere(replica),
-      goesAnywhere(reads) ? menuWords.reads_anywhere : waiting,
-    ),
+    item("request", ({ requests }) => requests.putHere(replica)),
+    item("get", ({ requests }) => requests.getHere(replica)),
   ];
 }
 

@@ -6,7 +6,7 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
-import type { ClientView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { ReplicaView, View } from "../../../pkg/raftarium.js";
 import { clientLabel, linkState, replicaLabel } from "../../base/text/labels.js";
 import { messageText } from "../../base/text/messages.js";
 import { labelled, replicaName } from "../../base/text/names.js";
@@ -14,12 +14,11 @@ import { joined, say } from "../../base/text/say.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { spokenKeys } from "../../model/core/commands.js";
 import type { Frame } from "../../model/core/session.js";
-import { seatedClients } from "../../model/describe/simulated.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { contentsOf } from "../../picture/paint/marks/pills.js";
 import { pairsOf } from "../../picture/paint/world/links.js";
 import { voteText } from "../../picture/paint/world/replicas.js";
-import type { Replica } from "../../picture/scene/scene.js";
+import type { Client, Replica } from "../../picture/scene/scene.js";
 import { type Subject, sameSubject, subjectKey } from "../../picture/scene/subject.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { repeat } from "../ui/repeat.js";
@@ -51,6 +50,7 @@ export class RaftStageA11y extends LitElement {
     freeze: { attribute: false },
     entries: { attribute: false },
     values: { attribute: false },
+    drawnClients: { attribute: false },
     drawnReplica: { attribute: false },
     current: { state: true },
   };
@@ -76,6 +76,8 @@ export class RaftStageA11y extends LitElement {
   declare values: (replica: ReplicaView) => readonly string[];
   /** Returns a replica as the last frame has drawn it. */
   declare drawnReplica: ((id: number) => Replica | undefined) | undefined;
+  /** Returns the clients that the last frame has drawn. */
+  declare drawnClients: () => readonly Client[];
   /** The subject that gets the focus when the user tabs to the stage. */
   declare private current: Subject | undefined;
 
@@ -107,7 +109,7 @@ export class RaftStageA11y extends LitElement {
           ...frame.view.replicas.map((replica) => this.#replica(replica, frame.view)),
           ...links(frame),
           ...(this.playing ? [] : messages(frame)),
-          ...seatedClients(frame.view).map(client),
+          ...clients(frame.view, this.drawnClients()),
           ...(this.playing ? [] : this.entries()),
         ]
       : (this.listed?.items ?? []);
@@ -258,6 +260,12 @@ function messages({ messages }: Frame): Item[] {
   }));
 }
 
-function client(view: ClientView): Item {
-  return { subject: { kind: "client", id: view.id }, label: clientLabel(view) };
+function clients(view: View, drawn: readonly Client[]): Item[] {
+  const answers = new Map(drawn.map(({ id, state }) => [id, state?.text]));
+  return view.clients
+    .filter(({ id }) => answers.has(id))
+    .map((it) => ({
+      subject: { kind: "client", id: it.id },
+      label: clientLabel(it, answers.get(it.id)),
+    }));
 }

@@ -317,6 +317,7 @@ export class RaftStage extends Part {
         .entries=${this.#entries}
         .values=${this.#values}
         .drawnReplica=${this.#drawnReplica}
+        .drawnClients=${this.#drawnClients}
         @keydown=${this.#input.keydown}
         @focusout=${this.#input.focusLeft}
       ></raft-stage-a11y>
@@ -369,6 +370,7 @@ export class RaftStage extends Part {
     return pairs.map((pair) => pairText(pair, "=")).concat(note);
   };
   readonly #drawnReplica = (id: number) => this.drawing?.scene.replicas[id - 1];
+  readonly #drawnClients = () => this.drawing?.scene.clients.filter((it) => !it.isHidden) ?? [];
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {
@@ -404,7 +406,7 @@ export class RaftStage extends Part {
     if (!hovered || opened || !frame || !run || (this.plain && hovered.kind !== "entry")) {
       return nothing;
     }
-    const text = hoverText(hovered, frame, run);
+    const text = hoverText(hovered, frame, run, this.#drawnClients());
     const place = this.#stage?.place(hovered);
     if (!text || !place) {
       return nothing;

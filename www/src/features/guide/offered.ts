@@ -1,8 +1,9 @@
 /** Chooses the lines of a menu that a step offers. The laboratory has them all. */
-import { isCalled } from "../../../pkg/raftarium.js";
+import { type Action, isCalled } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { MenuItem } from "../../cluster/stage/menu-items.js";
+import type { RequestAction } from "../../model/core/requests.js";
 import type { Step, Task } from "./guide-state.js";
 
 /** The actions of a step without a task. A task lists its own. */
@@ -24,7 +25,10 @@ export function offeredIn(step: Step | undefined, items: readonly MenuItem[]) {
 
 /** Returns the offers that send a request of the learner. In an exercise, each can also go to a chosen replica. */
 export function offeredRequests(offers: Task["offers"]) {
-  return offers.flatMap(({ say, do: action }) =>
-    "request" in action && (action.request.client ?? PERSON) === PERSON ? [{ say, action }] : [],
-  );
+  return offers.flatMap(({ say, do: action }) => (isOwnRequest(action) ? [{ say, action }] : []));
+}
+
+/** True for a request that the learner sends, also through a further client. */
+export function isOwnRequest(action: Action): action is RequestAction {
+  return "request" in action && (action.request.client ?? PERSON) === PERSON;
 }

@@ -5,7 +5,7 @@ import controls from "../../../../src/text/en/controls.json" with { type: "json"
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
-import type { Action, Notice, Operation } from "../../../pkg/raftarium.js";
+import type { Action, Operation } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
 import {
   answerText,
@@ -22,24 +22,21 @@ import { type MenuItem, menuFor } from "../../cluster/stage/menu-items.js";
 import { closeIcon } from "../../cluster/ui/icons.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
-import type { RequestAction } from "../../model/core/request-presses.js";
+import type { RequestAction } from "../../model/core/requests.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
+import { lastAsked } from "../../model/core/world/details.js";
 import { isBroken } from "../../model/describe/find-harm.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { isSameMove } from "./fairness.js";
 import type { GuideState, Step, Task } from "./guide-state.js";
 import { firstPut, nextValue } from "./next-value.js";
-import { offeredIn, offeredRequests } from "./offered.js";
+import { isOwnRequest, offeredIn, offeredRequests } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm, lessonText } from "./state.js";
 import { keepUnits } from "./step-text.js";
 
 const KEY = "x";
-/**
- * The number of recent journal entries that are searched for the answer to the learner's request.
- */
-const NOTICES = 200;
 
 export class RaftGuideBar extends Part {
   static override readonly draws = ["frame", "inspected", "guide", "run"] as const;
@@ -351,12 +348,12 @@ export class RaftGuideBar extends Part {
   }
 
   #form({ made, shown, ended, exercise }: GuideState) {
-    const { operation, said, done } = this.#latest();
+    const { operation, said, done, isOlder } = this.#latest();
     const key = this.#key;
     const asked = operation && putIn(operation, key);
     // Ignore requests from earlier steps. Show a request's value and result only if the learner has
     // made a request in this step, or the solution was shown.
-    const hasAsked = shown || made.some((move) => "request" in move);
+    const hasAsked = shown || made.some(isOwnRequest);
     const next = hasAsked && done && asked ? nextValue(this.#step?.task, asked) : undefined;
     if (!this.#typed) {
       const first = firstValueIn(this.#step?.task, key) ?? this.#firstPut?.value ?? "1";
@@ -388,7 +385,7 @@ export class RaftGuideBar extends Part {
         />
       </label>
       <button ?disabled=${ended}>${words.save}</button>
-      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ofOther}</output>
+      <output ?data-done=${done}>${isOlder ? nothing : hasAsked && this.#value === asked ? said : ofOther}</output>
     </form>`;
   }
 
@@ -406,29 +403,31 @@ export class RaftGuideBar extends Part {
       spellcheck="false" required .value=${this.#key} @input=${typed} /><b aria-hidden="true">=</b>`;
   }
 
-  /** Returns the learner's latest request, and its status or answer (`said`). */
-  #latest(): { operation?: Operation; said: string; done?: boolean } {
-    const { run, frame, guide } = this.controller.state;
-    const you = frame?.view.clients.find(({ id }) => id === PERSON);
-    if (you?.current) {
+  /**
+   * Returns the learner's latest request, and its status or answer (`said`). It `isOlder` if a button has sent another
+   * client's request since, to which the answer would seem to belong.
+   */
+  #latest(): { operation?: Operation; said: string; done?: boolean; isOlder?: boolean } {
+    const { frame, guide } = this.controller.state;
+    const clients = frame?.view.clients ?? [];
+    const you = clients[PERSON - 1];
+    const { current, latest } = (you?.current ? you : frame && lastAsked(frame.view)) ?? {};
+    if (current) {
       const said = frame?.view.leader === undefined ? words.no_leader_yet : words.saving;
       // Time stops when the task is solved, so no answer will come.
-      return {
-        operation: you.current.operation,
-        said: guide?.exercise && guide.solved ? "" : said,
-      };
+      return { operation: current.operation, said: guide?.exercise && guide.solved ? "" : said };
     }
-    const notices = run?.look((world) => world.journal(NOTICES)) ?? [];
-    const answered = notices.findLast(isMine);
-    if (!answered || !("answered" in answered.what)) {
+    const what = latest?.ending?.what;
+    if (!latest || !what || !("answered" in what)) {
       return { said: "" };
     }
-    const { operation, answer } = answered.what.answered;
+    const { operation, answer } = what.answered;
     const written = answer === "written" || "written" in Object(answer);
     return {
       operation,
       said: written ? words.saved : answerText(answer),
       done: written && !(frame && isBroken(frame.view)),
+      isOlder: clients.some((other) => (other.latest?.event ?? 0) > latest.event),
     };
   }
 
@@ -448,10 +447,6 @@ export class RaftGuideBar extends Part {
     });
     this.#typed = false;
   };
-}
-
-function isMine({ what }: Notice): boolean {
-  return "answered" in what && what.answered.client === PERSON;
 }
 
 /** Returns the first value that the solution of a task saves. */

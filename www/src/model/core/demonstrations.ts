@@ -223,7 +223,9 @@ function nowUs({ run }: Controller): number {
  */
 function write(controller: Controller, leader: ReplicaView): string {
   const value = String(leader.log.last_index + 1);
-  controller.requests.submit({ put: { key: "x", value } }).catch(() => undefined);
+  controller.requests
+    .submit({ put: { key: "x", value } }, { target: leader.id })
+    .catch(() => undefined);
   return value;
 }
 

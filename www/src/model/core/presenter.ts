@@ -22,7 +22,6 @@ import type { Frame } from "./session.js";
 import { JOURNAL_MAX } from "./shown.js";
 import { recentAfterJump, withRecent } from "./time/recent-notices.js";
 import { branchesNow } from "./time/travel.js";
-import { ownEndingIn } from "./world/details.js";
 import type { FrameSink } from "./world/frame-loop.js";
 import type { RunningWorld } from "./world/running-world.js";
 
@@ -112,7 +111,6 @@ export class Presenter implements FrameSink {
     if (!pace.playing || this.#hasNews || nowMs - this.#panelsMs >= intervalMs) {
       this.#hasNews = false;
       this.#panelsMs = nowMs;
-      const ending = ownEndingIn(this.#unreported) ?? store.state.ending;
       const journal = withNotices(
         store.state.journal,
         this.#unreported.splice(0),
@@ -124,7 +122,6 @@ export class Presenter implements FrameSink {
         shown: display.shown,
         frame,
         journal,
-        ending,
         slipping,
       });
     }
@@ -155,9 +152,7 @@ export class Presenter implements FrameSink {
     const branch = store.state.branches?.shown;
     const notices = this.#run.look((world) => world.journal(JOURNAL_MAX)) ?? [];
     const journal = withNotices([], notices, this.#run.scenario.timing?.tick_us);
-    // In a busy cluster, the journal omits some recent notices.
-    const ending = ownEndingIn(this.#recent) ?? ownEndingIn(notices);
-    store.set({ ...branchesNow(live.run, store.state), seeking: undefined, journal, ending });
+    store.set({ ...branchesNow(live.run, store.state), seeking: undefined, journal });
     for (const observer of store.observers) {
       observer.moved?.();
     }

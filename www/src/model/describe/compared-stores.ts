@@ -2,11 +2,11 @@
 import type { EntryView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import { PERSON } from "../../base/wasm/person.js";
 import { clamp } from "../../picture/paint/layout.js";
 import { CALM_MS } from "../../picture/paint/logs/window.js";
 import type { KeyRow, StoresSummary, Version } from "../../picture/scene/stores.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
+import { lastAsked } from "../core/world/details.js";
 import { isBroken } from "./find-harm.js";
 import { writesOf } from "./key-writes.js";
 import type { SceneOptions } from "./options.js";
@@ -37,7 +37,7 @@ export function comparedStores(
   if (replicas.every(({ keys }) => keys === 0)) {
     return undefined;
   }
-  const asked = askedKey(view, details);
+  const asked = askedKey(view);
   // Rows that changed with each request of a busy workload could not be read.
   const isBusy = isPlaying && (workload.operations_per_second ?? 0) * speed * CALM_MS > 1000;
   const stamp = JSON.stringify([
@@ -50,9 +50,10 @@ export function comparedStores(
 }
 
 /** Returns the key of the user's latest request. A get may leave no entry in the log. */
-function askedKey(view: View, details: DetailCache): string | undefined {
-  const what = details.ending(view)?.what;
-  const request = what && "answered" in what ? what.answered : view.clients[PERSON - 1]?.current;
+function askedKey(view: View): string | undefined {
+  const { current, latest } = lastAsked(view) ?? {};
+  const what = latest?.ending?.what;
+  const request = current ?? (what && "answered" in what ? what.answered : undefined);
   return request && payloadOf(request.operation).key;
 }
 

@@ -49,7 +49,8 @@ function numbered(
   if (typeof body !== "object" || !("request" in body) || "get" in body.request.command.operation) {
     return undefined;
   }
-  const waitedUs = view.now_us - (view.clients[-from - 1]?.current?.since_us ?? Infinity);
+  const client = view.clients.find(({ id }) => id === -from);
+  const waitedUs = view.now_us - (client?.current?.since_us ?? Infinity);
   const mayRepeat =
     waitedUs >= scenario.clients.request_timeout_us ||
     (from === -PERSON && scenario.actions.some(({ do: action }) => losesRequests(action)));

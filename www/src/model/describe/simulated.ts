@@ -8,7 +8,7 @@ import { PERSON } from "../../base/wasm/person.js";
 import type { Client, LogsSummary, Scene } from "../../picture/scene/scene.js";
 import type { Frame } from "../core/session.js";
 import { DetailCache } from "../core/world/detail-cache.js";
-import { endingIn } from "../core/world/details.js";
+import { endingIn, seatedClients } from "../core/world/details.js";
 import { comparedStores } from "./compared-stores.js";
 import { isBroken } from "./find-harm.js";
 import { majoritiesIn } from "./majorities.js";
@@ -22,21 +22,12 @@ export { entryReader } from "./simulated-replicas.js";
 export function sceneOf(frame: Frame, details: DetailCache, options: SceneOptions = {}): Scene {
   const { view } = frame;
   const clients = seatedClients(view);
+  const ids = new Set(clients.map(({ id }) => id));
   return {
     replicas: replicasOf(frame, details, options),
-    clients: clients.map((client) =>
-      clientOf(
-        client,
-        client.id === PERSON
-          ? details.ending(view)
-          : client.current
-            ? undefined
-            : endingIn(frame.recent, client.id),
-        options,
-      ),
-    ),
-    messages: messagesOf(frame, details, options).filter(
-      ({ from, to }) => Math.min(from, to) >= -clients.length,
+    clients: clients.map((client) => clientOf(client, frame, options)),
+    messages: messagesOf(frame, details, options).filter(({ from, to }) =>
+      [from, to].every((end) => end > 0 || ids.has(-end)),
     ),
     cuts: view.cuts,
     clogs: view.clogs,
@@ -65,21 +56,14 @@ function logsOf(view: View, details: DetailCache): LogsSummary {
   };
 }
 
-/** Omits the last clients if they have left and are no longer in the workload, such as those that wrote a table's logs. */
-export function seatedClients({ clients, workload }: View): ClientView[] {
-  const last = clients.findLastIndex(
-    ({ id, away }) => !away || id <= PERSON + (workload.clients ?? 0),
-  );
-  return clients.slice(0, last + 1);
-}
-
-/** `ending` is the notice with which the client's latest request ended. */
 function clientOf(
   client: ClientView,
-  ending: Notice | undefined,
+  { recent }: Frame,
   { personName = words.card_you, showsClient = hasTakenPart }: SceneOptions,
 ): Client {
-  const { id, current, away, queued } = client;
+  const { id, current, away, queued, latest } = client;
+  // The answers to a workload or to a scenario's other clients fade with the recent notices.
+  const ending = current ? undefined : latest ? latest.ending : endingIn(recent, id);
   return {
     id,
     name: id === PERSON ? personName : clientName(id),
@@ -87,6 +71,7 @@ function clientOf(
     attempts: current?.attempts,
     asked: current?.asked,
     queued,
+    usedAt: id === PERSON ? undefined : latest?.event,
     isAway: away,
     isHidden: !showsClient(client, ending),
   };
@@ -115,10 +100,12 @@ function stateOf({ current }: ClientView, ending: Notice | undefined): Client["s
     const { text, succeeded } = outcomeText(what.answered.operation, what.answered.answer);
     return succeeded ? { kind: "done", text: `✓ ${text}` } : { kind: "failed", text: `✕ ${text}` };
   }
-  return what && "gave_up" in what
-    ? {
-        kind: "failed",
-        text: say(words.card_gave_up, { command: commandText(what.gave_up.operation) }),
-      }
-    : undefined;
+  if (!(what && "gave_up" in what)) {
+    return undefined;
+  }
+  const command = commandText(what.gave_up.operation);
+  const text = what.gave_up.new_client
+    ? `✕ ${say(words.card_unconfirmed, { command })}`
+    : say(words.card_gave_up, { command });
+  return { kind: "failed", text };
 }

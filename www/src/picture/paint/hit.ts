@@ -43,7 +43,8 @@ export function hit(drawing: Drawing, x: number, y: number): Subject | undefined
       slack,
       gapTo,
     );
-    return seat && { kind, id: seats.indexOf(seat) + 1 };
+    const ids = kind === "client" ? layout.clientIds : undefined;
+    return seat && { kind, id: ids?.[seats.indexOf(seat)] ?? seats.indexOf(seat) + 1 };
   };
   const message = nearest(
     plates.filter(({ message }) => !message.isLost && !message.hasArrived),

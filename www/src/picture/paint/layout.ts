@@ -43,6 +43,8 @@ export interface Layout extends Size {
   readonly replicas: readonly Seat[];
   /** The clients' cards in order of ID. If space is short, later clients have a square or no place. */
   readonly clients: readonly Disc[];
+  /** The ID of the client at each of those places. By default, they count from 1. */
+  readonly clientIds?: readonly number[] | undefined;
   /** The distance between the centres of neighbouring replicas. */
   readonly spacing: number;
   /** The area of the discs and their messages, from the stage's upper left corner. */
@@ -150,4 +152,8 @@ export function gapBetween(box: Disc, other: Disc): number {
   const dy = Math.abs(box.y - other.y) - box.r - (isRound ? 0 : other.r);
   const gap = dx > 0 && dy > 0 ? Math.sqrt(dx * dx + dy * dy) : Math.max(dx, dy);
   return gap - (isRound ? other.r : 0);
+}
+
+export function seatOfClient({ clients, clientIds }: Layout, id: number): Disc | undefined {
+  return clients[clientIds ? clientIds.indexOf(id) : id - 1];
 }

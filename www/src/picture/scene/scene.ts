@@ -203,7 +203,7 @@ export interface Disk {
 }
 
 export interface Client {
-  /** Clients count from 1, in the order of `clients`. */
+  /** Clients count from 1, and `clients` is ordered by ID. */
   readonly id: number;
   readonly name: string;
   /** The latest request or its answer. */
@@ -214,6 +214,8 @@ export interface Client {
   readonly attempts?: number | undefined;
   /** The number of requests that wait for the current one to end. */
   readonly queued?: number | undefined;
+  /** The event in which the user has sent its latest request, unless it is the user's own client. It always gets a place. */
+  readonly usedAt?: number | undefined;
   /** The replica whose answer the client waits for. */
   readonly asked?: number | undefined;
   readonly isAway?: boolean | undefined;

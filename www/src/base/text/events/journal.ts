@@ -5,7 +5,6 @@ import type { Action, Notice } from "../../../../pkg/raftarium.js";
 import type { Weight } from "../actions.js";
 import { actionText } from "../actions.js";
 import { currentLanguage, type Language } from "../language.js";
-import { type DirectPut, directPutText, joinPuts } from "./direct-puts.js";
 import { isAlarming, isMilestone, noticeText, noticeWeight } from "./notices.js";
 
 /** The maximum number of journal lines that are kept for each level of importance. */
@@ -25,8 +24,6 @@ export interface JournalLine {
   isCommit?: boolean;
   /** @internal */
   isMilestone?: boolean;
-  /** True for a direct put whose request has not been delivered yet. */
-  awaitsDelivery?: boolean;
   /**
    * The name of the line's group. Among consecutive lines of the same group, only the last is kept.
    */
@@ -48,10 +45,9 @@ export function withNotices(
   if (notices.length === 0) {
     return lines;
   }
-  const joined = joinPuts(withoutDelivery(notices, lines.at(-1)), actionIn);
   // Only the last `LINES_MAX` lines of each weight are kept, so skip earlier notices instead of
   // making lines of them.
-  const latest = lastOfEach(causesFirst(joined)).map((notice) => lineOf(notice, tickUs));
+  const latest = lastOfEach(causesFirst(notices)).map((notice) => lineOf(notice, tickUs));
   return lastOfEachWeight(withoutRuns([...lines, ...latest]));
 }
 
@@ -60,19 +56,8 @@ export function actionIn({ what }: Notice): Action | undefined {
   return "done" in what ? what.done.action : undefined;
 }
 
-/** A step back stops just before a direct put's delivery, which then needs no second line. */
-function withoutDelivery(notices: readonly Notice[], last: JournalLine | undefined) {
-  return last?.awaitsDelivery
-    ? notices.filter((notice) => notice.event !== last.event + 1 || !isDelivery(notice))
-    : notices;
-}
-
-function isDelivery(notice: Notice): boolean {
-  return "deliver" in (actionIn(notice) ?? {});
-}
-
-function lineOf(notice: Notice & { put?: DirectPut }, tickUs: number | undefined): JournalLine {
-  const { what, put } = notice;
+function lineOf(notice: Notice, tickUs: number | undefined): JournalLine {
+  const { what } = notice;
   let made: { language: Language; text: string } | undefined;
   return {
     key: nextKey++,
@@ -83,7 +68,7 @@ function lineOf(notice: Notice & { put?: DirectPut }, tickUs: number | undefined
       const language = currentLanguage();
       if (made?.language !== language) {
         const text = "done" in what ? actionText(what.done.action, tickUs) : noticeText(notice);
-        made = { language, text: put ? directPutText(put) : text };
+        made = { language, text };
       }
       return made.text;
     },
@@ -91,7 +76,6 @@ function lineOf(notice: Notice & { put?: DirectPut }, tickUs: number | undefined
     alarms: isAlarming(notice),
     isCommit: "committed" in what,
     isMilestone: isMilestone(notice),
-    awaitsDelivery: put !== undefined && !isDelivery(notice),
     run: runOf(notice),
   };
 }

@@ -174,7 +174,8 @@ export function noticeText({ what }: Notice): string {
 }
 
 /** Returns the importance of a notice. */
-export function noticeWeight({ what }: Notice): Weight {
+export function noticeWeight(notice: Notice): Weight {
+  const { what } = notice;
   if ("done" in what) {
     return actionWeight(what.done.action);
   }
@@ -182,20 +183,25 @@ export function noticeWeight({ what }: Notice): Weight {
     return what.message_lost.cause === "hand" ? 1 : 0;
   }
   if ("answered" in what) {
-    return what.answered.client === PERSON ? 1 : 0;
+    return endsUserRequest(notice) ? 1 : 0;
   }
   return MINOR.has(tagOf(what)) ? 1 : 2;
 }
 
 /** True for the end of the user's request, a fault or a repair, and a new leader. */
-export function isMilestone({ what }: Notice): boolean {
+export function isMilestone(notice: Notice): boolean {
+  const { what } = notice;
   if ("done" in what) {
     const { action } = what.done;
-    // A direct put also makes its client leave, and delivers its message.
+    // Clients leave while a table's logs are built, and a delivery would have occurred anyway.
     return !isRoutine(action) && !("leave" in action || "deliver" in action);
   }
+  return endsUserRequest(notice) || "leader_elected" in what;
+}
+
+function endsUserRequest({ what }: Notice): boolean {
   const ending = "answered" in what ? what.answered : "gave_up" in what ? what.gave_up : undefined;
-  return ending?.client === PERSON || "leader_elected" in what;
+  return ending?.client === PERSON || Boolean(ending?.new_client);
 }
 
 /** True if the notice reports a stale read, a stuck cluster or a violation. */

@@ -75,9 +75,9 @@ export class StageMenu {
   }
 
   #menu(stage: Stage) {
-    const { state, requests } = this.#host.controller;
+    const { state } = this.#host.controller;
     const { opened, frame } = state;
-    const menu = opened && frame && menuFor(opened, frame, state, requests.form?.chosenReads);
+    const menu = opened && frame && menuFor(opened, frame, state);
     // An idle client is not drawn, but the table can open its menu.
     if (!menu || (opened.kind !== "client" && !stage.place(opened))) {
       return nothing;

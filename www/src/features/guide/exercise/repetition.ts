@@ -4,6 +4,7 @@ import {
   checkCode,
   readLesson,
   type Simulation,
+  type Target,
   type View,
 } from "../../../../pkg/raftarium.js";
 import {
@@ -18,7 +19,7 @@ import { findMessage } from "../../../base/wasm/in-flight.js";
 import { enterCore } from "../../../base/wasm/load.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
-import { needsOtherClient, requestAt } from "../../../model/core/request-presses.js";
+import { requestAt } from "../../../model/core/requests.js";
 import { goOn, inCopy } from "../../../model/core/world/copies.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import { isSameMove } from "../fairness.js";
@@ -58,9 +59,10 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
     world.pursue([draft.goal], draft.fromUs);
     const isOver = () => world.goals()[0]?.since !== undefined;
     const presses = pressesOf(basis.done.slice(draft.before));
+    const misled = new Map<number, Target>();
     for (const press of presses.filter(([{ at_us }]) => at_us <= (step?.task?.until_us ?? 0))) {
       goOn(world, Math.max(press[0].at_us, draft.fromUs));
-      for (const wanted of isOver() ? [] : wantedFor(press, world.view())) {
+      for (const wanted of isOver() ? [] : wantedFor(press, world.view(), misled)) {
         const move = step && withControl(wanted, step, world);
         lacksControl ||= !move;
         const { leader } = world.view();
@@ -75,9 +77,12 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
   return { moves, lacksControl, solves: checked !== undefined && checked.why_not === undefined };
 }
 
-/** Returns the moves that have the effect of a teacher's press. */
-function wantedFor(press: Press, view: View): Move[] {
+/** Returns the moves that have the effect of a teacher's press. `misled` keeps the replica to which each client's next request is directed. */
+function wantedFor(press: Press, view: View, misled: Map<number, Target>): Move[] {
   const actions = press.map(({ action }) => action);
+  for (const { mislead } of actions.filter((action) => "mislead" in action)) {
+    misled.set(mislead.client, mislead.replica);
+  }
   const at_us = view.now_us;
   const sent = actions.find((action) => "request" in action);
   if (!sent) {
@@ -85,11 +90,13 @@ function wantedFor(press: Press, view: View): Move[] {
       .flatMap((action) => linkByLink(withLeader(action, view), view))
       .map((action) => ({ at_us, action }));
   }
-  const { operation, reads, client = PERSON } = sent.request;
+  const { operation, reads, client = PERSON, to = misled.get(client), new_client } = sent.request;
+  misled.delete(client);
   const move = { at_us, action: { request: { operation, reads } } };
-  const id = actions.find((action) => "mislead" in action)?.mislead.replica;
-  // A put that the teacher's client has queued gets an answer, which one from another client would not.
-  return typeof id !== "number" || (client === PERSON && needsOtherClient(view, id, operation))
+  const id = to === "leader" ? view.leader : to;
+  // “Put here” would not queue a put that the teacher's client has queued.
+  const isOwn = client === PERSON && !new_client;
+  return typeof id !== "number" || (isOwn && requestAt(view, id, move.action).request.new_client)
     ? [move]
     : [{ ...move, subject: { kind: "replica", id } }];
 }
@@ -160,23 +167,11 @@ function menusFor(action: Action, world: Simulation): { subject: Subject; items:
 
 /** Makes a move, and returns false if it is refused. */
 export function make({ action, subject }: Move, world: Simulation): boolean {
-  const apply = (action: Action) => {
-    const isPossible = world.refusal(action) === undefined;
-    if (isPossible) {
-      world.apply(action);
-    }
-    return isPossible;
-  };
-  if (!("request" in action && subject?.kind === "replica")) {
-    return apply(action);
+  const isAimed = "request" in action && subject?.kind === "replica";
+  const made = isAimed ? requestAt(world.view(), subject.id, action) : action;
+  const isPossible = world.refusal(made) === undefined;
+  if (isPossible) {
+    world.apply(made);
   }
-  const startEvents = world.events;
-  const applyInPress = (action: Action) => {
-    const isApplied = apply(action);
-    if (isApplied && world.events > startEvents + 1) {
-      world.joinPress();
-    }
-    return isApplied;
-  };
-  return requestAt({ world, apply: applyInPress }, subject.id, action) !== undefined;
+  return isPossible;
 }

@@ -11,8 +11,8 @@ import {
   stepBackIcon,
   stepIcon,
 } from "../../../cluster/ui/icons.js";
-import type { GuidedController } from "../controller.js";
 import { EXAM } from "../chapters/course.js";
+import type { GuidedController } from "../controller.js";
 import { exerciseButtons, numberForm } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState } from "../guide-state.js";

@@ -5,8 +5,8 @@ import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import { flawTitle, ruleText } from "../../../base/text/flaws.js";
 import { say } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
-import type { GuidedController } from "../controller.js";
 import { EXAM } from "../chapters/course.js";
+import type { GuidedController } from "../controller.js";
 import type { GuideState } from "../guide-state.js";
 
 export function flawNote(

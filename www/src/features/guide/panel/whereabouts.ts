@@ -7,10 +7,10 @@ import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { say, translated } from "../../../base/text/say.js";
 import { listIcon } from "../../../cluster/ui/icons.js";
-import type { GuidedController } from "../controller.js";
 import { EXAM } from "../chapters/course.js";
 import { screenOf, stepsIn } from "../chapters/outline.js";
 import type { School } from "../chapters/school.js";
+import type { GuidedController } from "../controller.js";
 import { exerciseHeading } from "../exercise/student.js";
 import type { GuideState } from "../guide-state.js";
 

@@ -9,7 +9,8 @@ import {
   type Rect,
   type Size,
 } from "../../../picture/paint/layout.js";
-import { cardSize } from "../../../picture/paint/layouts/clients.js";
+import { cardSize, ringShelf } from "../../../picture/paint/layouts/clients.js";
+import type { Cast } from "../../../picture/paint/layouts/needs.js";
 import {
   labelSizeFor,
   STORE_RADIUS_MIN,
@@ -37,6 +38,7 @@ const BELOW = { share: 0.22, from: 400 };
 const CARD = { share: 0.14, phoneShare: 0.15, least: 42, reach: 300 };
 /** A narrower ring gives its cards a larger share, so that a refusal fits. */
 const PHONE_RING = 360;
+const CORNERS = 2;
 const GAP = 10;
 const TABLE_WIDTH_MAX = 760;
 /** Logs below the ring have wider cells, so they go beside it only if the discs gain this much. */
@@ -48,6 +50,7 @@ export function planLessonRing(
   count: number,
   clientCount: number,
   parts: StageParts,
+  cast?: Cast,
 ): Layout {
   const { width, height } = size;
   const { style = DEFAULT_STYLE } = parts;
@@ -56,7 +59,9 @@ export function planLessonRing(
   const inside = { x: (width - w) / 2, y: (height - h) / 2, w, h };
   const both = parts.logs ? split(size, inside, count) : undefined;
   const isBelow = !both && parts.client && clientCount === 1 && h >= BELOW.from;
-  const ring = both?.ring ?? { ...inside, h: isBelow ? (1 - BELOW.share) * h : h };
+  const area = both?.ring ?? { ...inside, h: isBelow ? (1 - BELOW.share) * h : h };
+  const shelf = cast && clientCount > CORNERS ? ringShelf(area, clientCount, cast) : undefined;
+  const ring = { ...area, h: area.h - (shelf?.height ?? 0) };
   const r = radiusIn(ring, count);
   const seats = seatPolygon(
     ring,
@@ -71,10 +76,11 @@ export function planLessonRing(
     ...seats,
     count,
     style,
-    // With more clients than corners, the later ones are not drawn.
+    // Without a shelf, only the first clients are drawn.
     clients: isBelow
       ? [{ ...card, x: width / 2, y: inside.y + h - card.r }]
-      : corners.slice(0, clientCount),
+      : (shelf?.clients ?? corners.slice(0, clientCount)),
+    clientIds: cast?.drawn,
     labelSize: labelSizeFor(r),
     field: both?.field ?? size,
     logs: both && planLogRows(both.table, count, ROW.most),

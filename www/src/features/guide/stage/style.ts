@@ -65,9 +65,21 @@ export const LESSON_STYLE: Style = {
   planRing(size, count, clients, parts, needs) {
     // A large cluster has no room for sentences, so it keeps only the overlays.
     if (!parts.ring || count > LINKED_MAX || count === 0) {
-      return planRing(size, count, clients, { ...parts, style: { ...DEFAULT_STYLE, overlays } });
+      return planRing(
+        size,
+        count,
+        clients,
+        { ...parts, style: { ...DEFAULT_STYLE, overlays } },
+        { cast: needs.cast },
+      );
     }
-    const ring = planLessonRing(size, count, clients, parts);
+    const ring = planLessonRing(
+      size,
+      count,
+      needs.cast?.drawn.length ?? clients,
+      parts,
+      needs.cast,
+    );
     const isCramped = !ring.logs || (ring.replicas[0]?.r ?? 0) < RADIUS_MIN;
     return parts.logs && isCramped ? planRows(size, count, parts, needs) : ring;
   },

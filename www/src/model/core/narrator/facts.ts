@@ -44,6 +44,12 @@ export interface Caption {
 export type RequestStep =
   | Hop
   | { kind: "retry"; silent: number; replica: number }
+  /** The next replica is down too. This stands for all such attempts. */
+  | { kind: "tries_others"; silent: number }
+  /** The first attempt goes to a replica that will not answer. This stands for the wait too. */
+  | { kind: "to_down" | "to_deposed"; replica: number }
+  /** The request travels to the leader after a redirect that had no sentence. */
+  | { kind: "to_leader_via"; replica: number; via: number }
   | { kind: "unanswered"; replica: number; isDown: boolean }
   /** `routine` stands for all the hops of a request like an earlier one. */
   | { kind: "keeps_asking" | "too_early" | "routine" }
@@ -55,9 +61,9 @@ export type RequestStep =
   | { kind: "inherited"; leader: number; index: number }
   /** A leader sends the entry that was `queued` behind earlier ones. */
   | { kind: "dequeued"; leader: number; index: number }
-  /** A put's first entry was not committed, and its retry now replaces a value that was written in between. */
+  /** A put is written after one that was sent later: by a retry, or because that one has overtaken it. */
   | {
-      kind: "overwrites";
+      kind: "overwrites" | "overtaken";
       leader: number;
       index: number;
       newer: { index: number; key: string; value: string };

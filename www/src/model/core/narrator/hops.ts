@@ -38,7 +38,7 @@ export type Hop =
   | ({ readonly kind: "round" | "confirmations" | "lacks_confirmations" } & Round)
   | { readonly kind: "forward" | "read_index"; readonly replica: number; readonly leader: number }
   | { readonly kind: "may_read"; readonly leader: number; readonly by: "majority" | "lease" }
-  | { readonly kind: "answer"; readonly replica: number };
+  | { readonly kind: "answer"; readonly replica: number; readonly client: number };
 
 export interface Position {
   /** The hop, or `undefined` if the request is answered, or nothing carries it now. */
@@ -144,7 +144,7 @@ export class HopFinder {
       }
       const followedMessages = [message];
       if ("answer" in body && body.answer.sequence === sequence) {
-        return { hop: { kind: "answer", replica: from }, followedMessages };
+        return { hop: { kind: "answer", replica: from, client }, followedMessages };
       }
       // The client ignores a late redirect from a replica that it no longer waits for.
       if ("redirect" in body && body.redirect.sequence === sequence && from === current?.asked) {

@@ -1,4 +1,4 @@
-/** Plans the way to a later caption or action, so that a reader need not sit through its author's pauses. */
+/** Plans the way to a later caption, action or retry, so that a reader need not sit through the pause. */
 import type { Notice, Simulation } from "../../../../pkg/raftarium.js";
 import { isFollowable, readingSpeedup } from "../speed.js";
 import type { Goal } from "./plot.js";
@@ -56,7 +56,9 @@ export class Hurry {
     if (!goal || !this.#isFree || elapsedMs === 0) {
       return;
     }
-    const share = () => Math.min(1, this.#spentMs / CROSSING_MS) ** (goal.event ? ACCELERATION : 1);
+    const share = () =>
+      Math.min(1, this.#spentMs / (goal.crossingMs ?? CROSSING_MS)) **
+      (goal.event ? ACCELERATION : 1);
     const before = share();
     this.#spentMs += elapsedMs * readingSpeedup(speed);
     const plannedUs =

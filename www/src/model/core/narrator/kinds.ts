@@ -48,6 +48,8 @@ const voters = (fact: { candidate: number; voters: number[] }) =>
 const entry = (fact: { leader: number; index: number }) => entries(fact.leader, fact.index);
 const twoEntries = (fact: { leader: number; index: number; first: number }) =>
   entries(fact.leader, fact.index, fact.first);
+const bothWrites = (fact: { leader: number; index: number; newer: { index: number } }) =>
+  entries(fact.leader, fact.index, fact.newer.index);
 const returned = (fact: { replicas: number[]; leader: number; index: number }) => [
   ...fact.replicas.flatMap((id) => entries(id, fact.index)),
   ...leader(fact),
@@ -70,16 +72,21 @@ export const KINDS: Table = {
   routine: { motion: "quick_arrivals", course: "usual", marks: nothing },
   redirect: { motion: "messages", course: "unusual", marks: both },
   retry: { motion: "messages", course: "unusual", marks: (it) => replicas(it.silent, it.replica) },
+  tries_others: { motion: "messages", course: "unusual", marks: (it) => replicas(it.silent) },
+  to_down: { motion: "messages", course: "unusual", marks: replica },
+  to_deposed: { motion: "messages", course: "unusual", marks: replica },
+  to_leader_via: {
+    motion: "messages",
+    course: "unusual",
+    marks: (it) => replicas(it.via, it.replica),
+  },
   still_travels: { motion: "messages", course: "unusual", marks: replica },
   queued: { motion: "messages", course: "unusual", marks: entry },
   dequeued: { motion: "messages", course: "unusual", marks: entry },
   entry_again: { motion: "messages", course: "unusual", marks: twoEntries },
   repeat: { motion: "still", course: "unusual", marks: twoEntries },
-  overwrites: {
-    motion: "still",
-    course: "unusual",
-    marks: (it) => entries(it.leader, it.index, it.newer.index),
-  },
+  overwrites: { motion: "still", course: "unusual", marks: bothWrites },
+  overtaken: { motion: "still", course: "unusual", marks: bothWrites },
   inherited: { motion: "still", course: "unusual", marks: entry },
   lost: { motion: "still", course: "unusual", marks: both },
   lacks_copies: { motion: "still", course: "wait", marks: entry },

@@ -3,7 +3,6 @@ import actions from "../../../../../src/text/en/actions.json" with { type: "json
 import panels from "../../../../../src/text/en/panels.json" with { type: "json" };
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Intervention, StepSubject, View } from "../../../../pkg/raftarium.js";
-import { RESERVED } from "../../../base/text/events/direct-puts.js";
 import type { JournalLine } from "../../../base/text/events/journal.js";
 import { keepPairs, operationText, seconds } from "../../../base/text/names.js";
 import { runSummary } from "../../../base/text/run-summary.js";
@@ -122,13 +121,14 @@ function isFresh({ isMilestone, atUs }: JournalLine, view: View, speed: number):
 }
 
 function journalText(
-  { journal, ending }: State,
+  { journal, frame }: State,
   matters: (line: JournalLine) => boolean,
 ): string | undefined {
   const line = journal.findLast(matters);
-  return ending && ending.event === line?.event && "answered" in ending.what
-    ? outcomeText(ending)
-    : line?.text;
+  const ending = frame?.view.clients
+    .map(({ latest }) => latest?.ending)
+    .find((notice) => notice?.event === line?.event);
+  return ending && "answered" in ending.what ? outcomeText(ending) : line?.text;
 }
 
 /** Returns the scenario's text or its current caption, unless the run has overtaken the last one. */
@@ -197,6 +197,5 @@ function writeIn(action: Action) {
   }
   const { client = PERSON, operation } = action.request;
   const [fields] = Object.values<{ key: string }>(operation);
-  const isOwn = client === PERSON || client > RESERVED;
-  return isOwn && !("get" in operation) ? { key: fields?.key, operation } : undefined;
+  return client === PERSON && !("get" in operation) ? { key: fields?.key, operation } : undefined;
 }

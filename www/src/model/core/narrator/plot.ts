@@ -16,6 +16,8 @@ export const ELECTION_TIMEOUTS = 10;
 /** A moment to which time may hurry. */
 export interface Goal {
   readonly us: number;
+  /** The wall time that the way takes at the usual speed, if it is not the usual one. */
+  readonly crossingMs?: number;
   /** The number of captions before the goal. */
   readonly captions?: number;
   /** The event that a caption awaits. Its time is unknown, and `us` is only the latest. */

@@ -1,6 +1,12 @@
 /** Reports one request until its answer: its hops, its waits, its retries, and the entries that repeat it. */
 
-import type { ClientSettings, CommandView, RequestView, View } from "../../../../pkg/raftarium.js";
+import type {
+  ClientSettings,
+  ClientView,
+  CommandView,
+  RequestView,
+  View,
+} from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { isViable } from "../../../base/wasm/reach.js";
 import { hasBug } from "../../../base/wasm/rules.js";
@@ -17,12 +23,22 @@ import {
 import { hasConsequences } from "./faults.js";
 import { type Copies, clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
 import { KINDS } from "./kinds.js";
-import { LateRetry } from "./late-retry.js";
+import { latePut } from "./late-put.js";
+import { LeaderSearch } from "./leader-search.js";
 
 /** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
 const ATTEMPTS_MAX = { withLeader: 6, without: 1 };
 
 type ClientTimes = Required<Pick<ClientSettings, "request_timeout_us" | "retry_delay_us">>;
+
+interface Brevity {
+  /** True if the hops at the leader share one sentence, until something unusual occurs. */
+  readonly isRoutine?: boolean;
+  /** True for a read that any replica may serve. A follower redirects all other requests. */
+  readonly isForFollowers?: boolean;
+  /** True if the search for the leader is shortened. */
+  readonly shortensSearch?: boolean;
+}
 
 export class RequestReporter implements Reporter {
   followedMessages: readonly MessageInFlight[] = [];
@@ -32,10 +48,12 @@ export class RequestReporter implements Reporter {
   hasWaited = false;
   /** True if the request's next message may leave at any time, because only a disk holds it back. */
   isOnDisk = false;
+  /** The end of the client's wait for a reply that will not come, if the reader has nothing to see until then. */
+  idleUntilUs: number | undefined;
   readonly #request: CommandView;
   readonly #times: ClientTimes;
   readonly #finder: HopFinder;
-  readonly #lateRetry: LateRetry;
+  readonly #search: LeaderSearch | undefined;
   readonly #mentions = new Mentions();
   /** The index of the request's last committed entry, or 0. It is undefined before the first report. */
   #committed: number | undefined;
@@ -43,6 +61,8 @@ export class RequestReporter implements Reporter {
   #first: number | undefined;
   /** The number of attempts before the latest fault or election. */
   #attemptsBefore = 0;
+  /** The number of faults and elections during the request. */
+  #situation = 0;
   /** The time at which the client stops waiting for a reply to its latest attempt, if that is known. */
   #deadlineUs: number | undefined;
   /** The end of the client's pause before its next attempt. It is too late if a frame has passed the pause's start. */
@@ -55,17 +75,29 @@ export class RequestReporter implements Reporter {
   #lost: MessageInFlight | undefined;
   /** The request's latest entry that has had to wait for a batch. */
   #queued: Copies | undefined;
-  #isRoutine: boolean;
+  readonly #isRoutine: boolean;
+  readonly #isForFollowers: boolean;
+  /** The latest attempt in which something unusual has occurred at the leader. */
+  #unusualAttempt = 0;
   /** True while a request from before the first election has not found the leader. */
   #isEarly = false;
 
-  /** A routine request gets one sentence for all its hops, until something unusual occurs. */
-  constructor(request: CommandView, times: ClientTimes, isRoutine = false) {
+  constructor(
+    request: CommandView,
+    times: ClientTimes,
+    { isRoutine = false, isForFollowers = false, shortensSearch }: Brevity = {},
+  ) {
     this.#isRoutine = isRoutine;
+    this.#isForFollowers = isForFollowers;
     this.#request = request;
     this.#times = times;
     this.#finder = new HopFinder(request);
-    this.#lateRetry = new LateRetry(request);
+    this.#search = shortensSearch ? new LeaderSearch() : undefined;
+  }
+
+  /** True while several attempts may pass without a sentence. */
+  get isSearching(): boolean {
+    return this.#search?.isUnderWay ?? false;
   }
 
   follows({ client, sequence }: CommandView): boolean {
@@ -75,15 +107,16 @@ export class RequestReporter implements Reporter {
   report(change: Change): RequestFact[] {
     const { world, view, flight } = change;
     const { client, sequence, operation } = this.#request;
-    const { current, away } = clientIn(view, client) ?? {};
-    if (current?.sequence !== sequence) {
+    const sender = clientIn(view, client);
+    const current = sender?.current;
+    if (!sender || current?.sequence !== sequence) {
       this.isOver = true;
       return [];
     }
     this.#noteAttempt(current, change);
-    this.#lateRetry.note(change);
+    this.#search?.observe(current, view);
     const { hop, followedMessages } = this.#finder.locate(world, view, flight);
-    const decisions = this.#decisions(current, change);
+    const decisions = this.#decisions(sender, change);
     const orphans = hop ? [] : this.#orphans(change);
     const found = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
     // The search for the first leader has many turns, which teach little.
@@ -103,18 +136,35 @@ export class RequestReporter implements Reporter {
       ...(this.#retryUs === undefined ? [] : [this.#retryUs]),
       ...(isWaiting ? this.#appendsUs(change) : []),
     ];
-    // A client that has left gets no answer, and does not retry.
-    this.isOver = Boolean(away) && (isWaiting || decisions.length > 0);
-    const isNews = step && (hop || !away) && this.#isNews(step, current, view);
-    const steps = [...decisions, ...(isNews ? this.#withCause(step, current, view) : [])];
-    this.#isRoutine &&=
-      isViable(view, view.leader) &&
-      isViable(view, current.asked) &&
-      steps.every(({ kind }) => KINDS[kind].course === "usual");
-    if (this.#isRoutine) {
-      return this.#mentions.tryAdd(["routine"]) ? [{ kind: "routine", operation }] : [];
+    const isFutile = step?.kind === "unanswered" || current.asked !== view.leader;
+    const isIdle = isWaiting && (this.isSearching || (isFutile && isViable(view, view.leader)));
+    this.idleUntilUs = isIdle && current.asked !== undefined ? this.#deadlineUs : undefined;
+    // A client that has left gets no answer. Neither it nor a further client retries.
+    const { away, latest } = sender;
+    const retries = !away && !latest?.new_client;
+    this.isOver = (!retries && isWaiting) || (away && decisions.length > 0);
+    const isTold = step && (retries || (hop && !seeksLeader(hop)));
+    const news =
+      isTold && this.#isNews(step, current, view) ? this.#withCause(step, current, view) : [];
+    const steps = [...decisions, ...news.flatMap((it) => this.#search?.shorten(it, view) ?? it)];
+    return this.#briefly(steps, current, view).map((fact) => ({ ...fact, operation }));
+  }
+
+  /** Replaces the usual steps of a routine request with one sentence, once it is on its way to an answer. */
+  #briefly(steps: RequestStep[], { asked, attempts }: RequestView, view: View): RequestStep[] {
+    const isArrival = steps.some(({ kind }) => kind === "retry" || kind === "to_leader_via");
+    if (!this.#isRoutine || isArrival || steps.length === 0) {
+      return steps;
     }
-    return steps.map((fact) => ({ ...fact, operation }));
+    const isUsual =
+      isViable(view, view.leader) &&
+      (this.#isForFollowers ? isViable(view, asked) : asked === view.leader) &&
+      steps.every((step) => KINDS[step.kind].course === "usual");
+    if (!isUsual || this.#unusualAttempt === attempts) {
+      this.#unusualAttempt = attempts;
+      return steps;
+    }
+    return this.#mentions.tryAdd(["routine", attempts]) ? [{ kind: "routine" }] : [];
   }
 
   /** If the time of the next attempt or reply is unknown, a frame must be too short for its message to arrive unseen. */
@@ -191,14 +241,18 @@ export class RequestReporter implements Reporter {
     const isNewSituation = notices.some(
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
     );
-    this.#isRoutine &&= !isNewSituation;
-    if (isNewSituation || this.#committed === undefined) {
+    if (isNewSituation && this.#committed !== undefined) {
+      this.#situation += 1;
+      this.#unusualAttempt = attempts;
+    }
+    if (isNewSituation || this.#committed === undefined || this.isSearching) {
       this.#attemptsBefore = attempts;
     }
   }
 
   /** Returns the leader's new reasons to answer. They take no time, so they are no hops. */
-  #decisions({ attempts }: RequestView, { world, view }: Change): RequestStep[] {
+  #decisions(sender: ClientView, change: Change): RequestStep[] {
+    const { world, view } = change;
     const facts: RequestStep[] = [];
     const known = this.#committed;
     this.#committed ??= 0;
@@ -216,7 +270,7 @@ export class RequestReporter implements Reporter {
           first.term === replica.term || hasBug(view)
             ? { kind: "commit", ...copiesAt(world, replica, first.index) }
             : { kind: "inherited", leader, index: first.index },
-          ...this.#lateRetry.overwriteBy(world, leader, first),
+          ...latePut(change, sender, leader, first.index),
         );
       }
       this.#first ??= first.index;
@@ -231,7 +285,7 @@ export class RequestReporter implements Reporter {
       this.#committed = index;
     }
     const read = this.#finder.readPermission(view);
-    if (read && this.#mentions.tryAdd([read.kind, attempts])) {
+    if (read && this.#mentions.tryAdd([read.kind, sender.current?.attempts])) {
       facts.push(read);
     }
     // A request may be followed from its middle, and an earlier commit must not seem to occur now.
@@ -245,9 +299,13 @@ export class RequestReporter implements Reporter {
       if (!isPromising && this.#isRepetitive(attempts, view)) {
         return { kind: "keeps_asking" };
       }
-      return hop.kind === "request" && this.#silent !== undefined
-        ? { kind: "retry", silent: this.#silent, replica: hop.replica }
-        : hop;
+      const silent = this.#silent;
+      if (hop.kind === "redirect" || silent === undefined) {
+        return hop;
+      }
+      return view.replicas[hop.replica - 1]?.status === "running"
+        ? { kind: "retry", silent, replica: hop.replica }
+        : { kind: "tries_others", silent };
     }
     if (!("tallies" in hop)) {
       return hop;
@@ -302,6 +360,10 @@ export class RequestReporter implements Reporter {
     }
     if (kind === "unanswered" && this.#isRepetitive(attempts, view)) {
       return false;
+    }
+    // Several replicas may be down, and one sentence stands for them all.
+    if (kind === "tries_others" || (kind === "unanswered" && step.isDown)) {
+      return this.#mentions.tryAdd([kind, "down", this.#situation]);
     }
     // An entry outlasts the attempt that made it, and so does a leader's lack of a majority.
     const isLasting = "index" in step || kind === "lacks_confirmations";

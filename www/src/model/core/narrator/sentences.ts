@@ -7,6 +7,7 @@ import { actionText } from "../../../base/text/actions.js";
 import { noticeText } from "../../../base/text/events/notices.js";
 import {
   answerText,
+  clientName,
   datum,
   keepPairs,
   membershipText,
@@ -18,6 +19,7 @@ import { partsOf } from "../../../base/text/reading.js";
 import { joined, say, sentenceCase, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
 import { isJoint, isMajority } from "../../../base/wasm/membership.js";
+import { PERSON } from "../../../base/wasm/person.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Availability, ElectionFact, Fact, RequestFact } from "./facts.js";
 
@@ -270,7 +272,16 @@ function requestText(hop: RequestFact): string {
     case "read_index":
       return say(words.read_index, { replica, leader });
     case "answer":
-      return say(words.answer, { replica });
+      return hop.client === PERSON
+        ? say(words.answer, { replica })
+        : say(words.answer_other, { replica, client: clientName(hop.client) });
+    case "to_down":
+    case "to_deposed":
+      return say(words[hop.kind], { request, replica });
+    case "to_leader_via":
+      return say(words.to_leader_via, { request, replica, via: replicaName(hop.via) });
+    case "tries_others":
+      return say(words.tries_others, { silent: replicaName(hop.silent) });
     case "retry":
       return say(words.retry, { silent: replicaName(hop.silent), replica });
     case "unanswered":
@@ -287,7 +298,8 @@ function requestText(hop: RequestFact): string {
     case "queued":
       return say(words.queued, { leader, request, index: hop.index });
     case "overwrites":
-      return say(words.overwrites, {
+    case "overtaken":
+      return say(words[hop.kind], {
         index: hop.index,
         key: datum(hop.newer.key),
         value: datum(hop.newer.value),

@@ -2,8 +2,6 @@
 import failures from "../../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import { Due, type Notice } from "../../../../pkg/raftarium.js";
-import { joinPuts } from "../../../base/text/events/direct-puts.js";
-import { actionIn } from "../../../base/text/events/journal.js";
 import { nextEventText } from "../../../base/text/events/next-event.js";
 import { joined } from "../../../base/text/say.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
@@ -11,6 +9,7 @@ import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { State } from "../state.js";
+import { seatedClients } from "../world/details.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { eventText, readReplicas, stepText, ticksText } from "./step-text.js";
 
@@ -111,7 +110,7 @@ export class Steps {
       return undefined;
     }
     const tell = () => {
-      const notices = withoutAim(noticesOf(run, run.now.events, start.events + 1));
+      const notices = noticesOf(run, run.now.events, start.events + 1);
       store.set({ beforeStep: start.replicas });
       // An action clears the line, so any text there is a remark on that action.
       const texts = [stepText(run, { due: "", notices }, start), store.state.status];
@@ -181,7 +180,7 @@ export class Steps {
 /**
  * Returns a function to call after the next event, which is true if the reader could see that event.
  * Most ticks and disk writes are invisible: they send no message, and cause no notice. So are the
- * actions that prepare a client, and the events of clients outside the workload.
+ * actions that prepare a client, and the events of clients that are not drawn.
  */
 function watchNext(state: State, run: RunningWorld): () => boolean {
   const inFlight = () => run.enter((world) => world.messages().length);
@@ -205,18 +204,10 @@ function watchNext(state: State, run: RunningWorld): () => boolean {
 }
 
 function isDrawn(run: RunningWorld, client: number): boolean {
-  return client <= PERSON + (run.call("view").workload.clients ?? 0);
+  return seatedClients(run.call("view")).some(({ id }) => id === client);
 }
 
 /** Returns the notices of the events from `first` to `last`. */
 function noticesOf(run: RunningWorld, last: number, first = last): Notice[] {
-  const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= last);
-  return joinPuts(past, actionIn).filter(({ event }) => event >= first);
-}
-
-/** Drops the notice of the action that has directed a press's request to a replica. */
-function withoutAim(notices: Notice[]): Notice[] {
-  const has = (name: string, notice: Notice) => name in (actionIn(notice) ?? {});
-  const isRequest = notices.some((notice) => has("request", notice));
-  return isRequest ? notices.filter((notice) => !has("mislead", notice)) : notices;
+  return run.call("journal", NOTICES_MAX).filter(({ event }) => event >= first && event <= last);
 }

@@ -5,8 +5,6 @@
 
 import type { ReplicaView, Simulation, View } from "../../../../pkg/raftarium.js";
 import { payloadOf } from "../../../base/wasm/match.js";
-import { PERSON } from "../../../base/wasm/person.js";
-import { endingIn } from "./details.js";
 
 /**
  * The number of key-value pairs that the stage gets from a store. The inspector fetches more by
@@ -24,8 +22,6 @@ const KNOWN_MAX = 5000;
 const WRITES_BACK = 8;
 /** The number of entries at the end of a log for which the stage fetches full details. */
 const STAGE_ENTRIES = 16;
-/** The number of notices that are searched for the outcome of the user's latest request. */
-const ENDING_BACK = 200;
 
 /** Calls `look` with the world and returns its result. */
 type See = <T>(look: (world: Simulation) => T) => T;
@@ -97,15 +93,6 @@ export class DetailCache {
 
   storyMessages({ events, now_us }: View) {
     return this.#detail("story", `${events} ${now_us}`, (world) => world.storyMessages());
-  }
-
-  /** Returns the notice with which the user's latest request ended, unless another one is under way. */
-  ending({ clients, counters }: View) {
-    const { current, believed_leader: leader } = clients[PERSON - 1] ?? {};
-    const stamp = `${current?.sequence} ${leader === undefined ? 0 : counters.answered_operations}`;
-    return this.#detail("ending", stamp, (world) =>
-      current ? undefined : endingIn(world.journal(ENDING_BACK), PERSON),
-    );
   }
 
   /** Returns the index and the key of the last writes in a replica's log. */

@@ -1,6 +1,5 @@
-/** Finds the outcome of a client's request among the notices. */
-import type { Notice } from "../../../../pkg/raftarium.js";
-import { RESERVED } from "../../../base/text/events/direct-puts.js";
+/** Finds the clients that take part in a run, and the outcomes of their requests. */
+import type { ClientView, Notice, View } from "../../../../pkg/raftarium.js";
 import { PERSON } from "../../../base/wasm/person.js";
 
 /** Returns the latest notice with which a request of the client ended. */
@@ -12,17 +11,17 @@ export function endingIn(notices: readonly Notice[], client: number): Notice | u
   );
 }
 
-/** Returns the end of the user's latest request. A put that is handed directly to a replica ends when it is sent. */
-export function ownEndingIn(notices: readonly Notice[]): Notice | undefined {
-  return notices.findLast((notice) => directPutIn(notice) ?? endingIn([notice], PERSON));
+/** Returns the client of the user's newest request: the user's own client, or a further one. */
+export function lastAsked({ clients }: View): ClientView | undefined {
+  return clients
+    .filter(({ id, latest }) => id === PERSON || latest?.new_client)
+    .toSorted((one, other) => (one.latest?.event ?? 0) - (other.latest?.event ?? 0))
+    .at(-1);
 }
 
-export function directPutIn({
-  what,
-}: Notice): { client: number; key: string; value: string } | undefined {
-  if (!("done" in what && "request" in what.done.action)) {
-    return undefined;
-  }
-  const { client = PERSON, operation } = what.done.action.request;
-  return client > RESERVED && "put" in operation ? { client, ...operation.put } : undefined;
+/** Omits the clients that have left and are no longer in the workload, such as those that wrote a table's logs. */
+export function seatedClients({ clients, workload }: View): ClientView[] {
+  return clients.filter(
+    ({ id, away, latest }) => !away || latest?.new_client || id <= PERSON + (workload.clients ?? 0),
+  );
 }

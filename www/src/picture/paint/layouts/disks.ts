@@ -2,6 +2,7 @@
 import { clamp, type Layout, PHONE_WIDTH, type Size } from "../layout.js";
 import type { Style } from "../style.js";
 import { planBand } from "./clients.js";
+import type { Cast } from "./needs.js";
 
 export const DISK_HEIGHTS = { least: 330, good: 520 };
 const COLUMN = { least: 64, pitchMax: 290, widthMax: 224, heightMax: 680, gap: 18, phoneGap: 8 };
@@ -20,9 +21,9 @@ export function fitsDisks(width: number, count: number): boolean {
   return width / count >= COLUMN.least;
 }
 
-export function planDisks(size: Size, count: number, style: Style): Layout {
+export function planDisks(size: Size, count: number, style: Style, cast?: Cast): Layout {
   const { width, height } = size;
-  const { band, margin, top } = planBand(size, style);
+  const { band, margin, top } = planBand(size, style, cast);
   const pitch = Math.min(COLUMN.pitchMax, (width - 2 * margin) / count);
   const w = Math.min(COLUMN.widthMax, pitch - (width < PHONE_WIDTH ? COLUMN.phoneGap : COLUMN.gap));
   const room = Math.min(COLUMN.heightMax, height - top - margin);

@@ -10,6 +10,17 @@ const FEW_KEYS = 5;
 /** The `spare` lines are for the old value of a key that is being written, and for a note. */
 const LIST_LINES = { least: 5, spare: 2, most: 14 };
 
+/** The clients that get a place once the user has sent a request through any but the first. Each list is ordered by ID. */
+export interface Cast {
+  readonly drawn: readonly number[];
+  /** The clients that the user has used. Only a ring has room for the workload's too. */
+  readonly used: readonly number[];
+  /** The client that was used last, which keeps a card. */
+  readonly newest: number;
+  /** True if a harm or the voters' counters need the banner. */
+  readonly needsBanner: boolean;
+}
+
 export interface Needs {
   readonly regions?: Regions | undefined;
   /** See `Layout.order`, `Layout.board` and `Layout.axis`. */
@@ -18,6 +29,7 @@ export interface Needs {
   readonly hasAxis?: boolean;
   /** The ID of the last client that is drawn. By default, all are. */
   readonly lastClient?: number;
+  readonly cast?: Cast | undefined;
   /** See `Layout.storeList`. */
   readonly hasStoreList?: boolean;
   /** True if the logs can show the keys as well as the list, which must then not take their commands. */
@@ -49,6 +61,7 @@ export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
       ...scene.replicas.map(({ name, alias = name }) => (alias === name ? 0 : alias.length)),
     ),
     lastClient: scene.clients.findLast(({ isHidden }) => !isHidden)?.id ?? 1,
+    cast: castOf(scene),
     hasStoreList,
     hasFewKeys,
     listLines: hasStoreList ? Math.max(linesOf(stores), before?.listLines ?? 0) : LIST_LINES.least,
@@ -56,6 +69,20 @@ export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
   };
+}
+
+function castOf({ clients, harm, majorities }: Scene): Cast | undefined {
+  const drawn = clients.filter(({ id, isHidden }) => id === 1 || !isHidden);
+  const used = drawn.filter(({ usedAt }) => usedAt);
+  const newest = used.toSorted((one, other) => (one.usedAt ?? 0) - (other.usedAt ?? 0)).at(-1);
+  return (
+    newest && {
+      drawn: drawn.map(({ id }) => id),
+      used: used.map(({ id }) => id),
+      newest: newest.id,
+      needsBanner: Boolean(harm ?? majorities),
+    }
+  );
 }
 
 function linesOf(stores: Scene["stores"]): number {

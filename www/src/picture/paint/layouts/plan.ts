@@ -70,10 +70,10 @@ function planKind(
     return { ...rest, ...size, storeList: apart.storeList };
   }
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {
-    return planRegions(size, count, style, regions);
+    return planRegions(size, count, style, regions, needs.cast);
   }
   if (kind === "disk") {
-    return planDisks(size, count, style);
+    return planDisks(size, count, style, needs.cast);
   }
   if (kind === "rows") {
     return planRows(size, count, parts, needs);

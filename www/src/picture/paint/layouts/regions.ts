@@ -2,7 +2,8 @@
 import type { Regions } from "../../scene/scene.js";
 import { clamp, type Layout, type Seat, type Size } from "../layout.js";
 import type { Style } from "../style.js";
-import { cardSize, planBand } from "./clients.js";
+import { cardSize, planBand, usedShelf } from "./clients.js";
+import type { Cast } from "./needs.js";
 import { seatPolygon } from "./polygon.js";
 
 export const REGIONS_MAX = 4;
@@ -25,9 +26,13 @@ export function planRegions(
   count: number,
   style: Style,
   { groups, client }: Regions,
+  cast?: Cast,
 ): Layout {
-  const { width, height } = size;
+  const { width } = size;
   const { band, margin } = planBand(size, style);
+  // The used clients belong to no region, so they go below them all.
+  const shelf = cast && usedShelf(width - 2 * margin, cast);
+  const height = size.height - (shelf?.height ?? 0);
   const gap = groups.length > 1 ? (SHARES.gaps * width) / (groups.length - 1) : 0;
   const w = (width - 2 * margin - gap * (groups.length - 1)) / groups.length;
   const leftOf = (region: number) => margin + region * (w + gap);
@@ -67,7 +72,11 @@ export function planRegions(
     style,
     count,
     replicas,
-    clients: [{ x, y: y + h + CARD_INSET + card.r, r: card.r, halfWidth }],
+    clients: [
+      { x, y: y + h + CARD_INSET + card.r, r: card.r, halfWidth },
+      ...(shelf?.seatsAt(margin, height + shelf.height / 2) ?? []),
+    ],
+    clientIds: cast && [1, ...cast.used],
     regions: groups.map((_, at) => ({ x: leftOf(at), y: margin, w, h: height - 2 * margin })),
     spacing: w + gap,
     field: size,

@@ -3,9 +3,9 @@
 import { clamp, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
 import type { StageParts } from "../look.js";
 import { DEFAULT_STYLE } from "../style.js";
-import { seatInCorners, seatOnShelf, shelfHeight } from "./clients.js";
+import { ringShelf, seatInCorners } from "./clients.js";
 import { seatCrowd } from "./crowd.js";
-import type { Needs } from "./needs.js";
+import type { Cast, Needs } from "./needs.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
 import { planLogsAndList } from "./store-list.js";
 import { FULL_HEIGHT, planTables, tablesHeight, withStoreColumn } from "./tables.js";
@@ -48,7 +48,7 @@ export function planRing(
   count: number,
   clients: number,
   parts: StageParts,
-  { hasStoreList, hasFewKeys, listLines, lastClient = clients }: Needs = {},
+  { hasStoreList, hasFewKeys, listLines, lastClient = clients, cast }: Needs = {},
 ): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
@@ -75,7 +75,8 @@ export function planRing(
       ring.w < STAMP_INSIDE_FROM || ring.h < LOW.height ? tables?.logs?.footer : undefined;
     return {
       ...common,
-      ...seatAll(ring, count, clients, lastClient),
+      ...seatAll(ring, count, cast?.drawn.length ?? clients, lastClient, cast),
+      clientIds: cast?.drawn,
       ...tables,
       field,
       banner,
@@ -168,14 +169,14 @@ function roomBelow(height: number, count: number, wanted: StageParts): number {
 }
 
 /** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */
-function seatAll(area: Rect, count: number, clientCount: number, lastClient: number) {
+function seatAll(area: Rect, count: number, clientCount: number, lastClient: number, cast?: Cast) {
   const whole = seatReplicas(area, count);
   const corners = seatInCorners(area, whole.replicas);
   if (clientCount <= corners.length) {
     return { ...whole, clients: corners.slice(0, clientCount) };
   }
-  const above = { ...area, h: area.h - shelfHeight(area.w, clientCount) };
-  const shelved = { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
+  const { height, clients } = ringShelf(area, clientCount, cast);
+  const shelved = { ...seatReplicas({ ...area, h: area.h - height }, count), clients };
   // A shelf for clients that are not drawn must not cost the discs their stores, or a low ring its height.
   const isTooCostly = isLow(area, count) || (hasLargeDiscs(whole) && !hasLargeDiscs(shelved));
   return isTooCostly && lastClient <= corners.length ? { ...whole, clients: corners } : shelved;

@@ -84,10 +84,10 @@ export function planRows(
   size: Size,
   count: number,
   { style = DEFAULT_STYLE, stores, requests }: StageParts,
-  { order, hasBoard, hasAxis, hasEvidence, aliasLength = 0 }: Needs,
+  { order, hasBoard, hasAxis, hasEvidence, aliasLength = 0, cast }: Needs,
 ): Layout {
   const { width, height } = size;
-  const { band, margin, top } = planBand(size, style);
+  const { band, margin, top } = planBand(size, style, cast);
   const measures = width < PHONE_WIDTH ? PHONE : WIDE;
   const { shares, roomFor } = style.rows;
   const whole = height - top - HEADER - FOOTER - measures.bottom;

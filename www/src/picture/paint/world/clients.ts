@@ -7,7 +7,7 @@ import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import type { Client } from "../../scene/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
 import { drawTorn } from "../harm/signs.js";
-import { boxAround, clamp, type Disc, discIn, type Layout } from "../layout.js";
+import { boxAround, clamp, type Disc, discIn, type Layout, seatOfClient } from "../layout.js";
 import { PERSON_SHAPE } from "../marks/shapes.js";
 import { detour, pathOf, trackBetween } from "./tracks.js";
 
@@ -29,7 +29,7 @@ const SQUEEZE = 1.25;
 /** Returns the clients that are drawn, each with its place. */
 export function shownClients({ scene, look: { focus }, layout }: Picture) {
   return scene.clients.flatMap((client) => {
-    const seat = layout.clients[client.id - 1];
+    const seat = seatOfClient(layout, client.id);
     const isFocused = focus?.kind === "client" && focus.id === client.id;
     return seat && (!client.isHidden || isFocused) ? [{ client, seat }] : [];
   });
@@ -69,15 +69,29 @@ export function drawClients(brush: Brush, picture: Picture): void {
   }
 }
 
-function drawSquare(brush: Brush, { x, y, r }: Disc, { name, state, isAway }: Client): void {
-  const { ink, surface, muted } = brush.theme;
+function drawSquare(
+  brush: Brush,
+  { x, y, r }: Disc,
+  { name, state, isAway, usedAt }: Client,
+): void {
+  const { ink, surface, muted, success, danger } = brush.theme;
   const waits = state?.kind === "waiting";
   brush
     .box(x - r, y - r, 2 * r, 2 * r, r / 2)
     .fill(waits ? muted : surface)
     .stroke(muted, 1, isAway ? [2, 2] : []);
-  if (brush.font("center", 600).width(name) <= 2 * r - 2) {
+  brush.font("center", 600);
+  if (usedAt && state && !waits) {
+    brush.text(
+      state.kind === "done" ? "✓" : "✕",
+      x,
+      y,
+      (state.kind === "done" ? success : danger).edge,
+    );
+  } else if (brush.width(name) <= 2 * r - 2) {
     brush.text(name, x, y, waits ? surface : ink);
+  } else if (usedAt) {
+    brush.text("…", x, y, surface);
   }
 }
 

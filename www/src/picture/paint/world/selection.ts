@@ -2,7 +2,7 @@
 import type { Brush } from "../../canvas/brush.js";
 import type { Subject } from "../../scene/subject.js";
 import type { Drawing } from "../drawing.js";
-import { boxAround, type Disc, discIn, NAMED_INSIDE } from "../layout.js";
+import { boxAround, type Disc, discIn, NAMED_INSIDE, seatOfClient } from "../layout.js";
 import { storeRow } from "../logs/stores.js";
 import { linkTrack, spotAt } from "./tracks.js";
 
@@ -22,7 +22,7 @@ export function placeOf({ layout, grid, plates }: Drawing, subject: Subject): Di
       );
     }
     case "client":
-      return layout.clients[subject.id - 1];
+      return seatOfClient(layout, subject.id);
     case "message":
       return plates.find(({ ids, message }) => ids.includes(subject.id) && !message.isLost);
     case "entry": {

@@ -1,7 +1,15 @@
 /** The tracks on which messages travel. A track follows the line that is drawn for its link. */
 import type { Point } from "../../canvas/hit.js";
 import type { Link, Scene } from "../../scene/scene.js";
-import { boxAround, clamp, type Disc, type Layout, LINKED_MAX, orderOf } from "../layout.js";
+import {
+  boxAround,
+  clamp,
+  type Disc,
+  type Layout,
+  LINKED_MAX,
+  orderOf,
+  seatOfClient,
+} from "../layout.js";
 import { gutterWidth } from "./gutter.js";
 
 export interface Track {
@@ -57,6 +65,7 @@ const GUTTER_LANES = { nearest: 0.72, spread: 0.4, upwards: 0.05 };
 const CLIENT_LANES = { request: 0.6, answer: 1.4 };
 /** The lanes above replicas in a line, as shares of the room up to the client. */
 const OVERHEAD_LANES = { client: 0.3, spread: 0.8 };
+const UNDER_BAND = 4;
 const CORNER_RADIUS = 22;
 
 /** The cache of detours. Finding one among many replicas is too slow to repeat in each frame. */
@@ -74,7 +83,7 @@ export function isSameLink(a: Link, b: Link): boolean {
 
 /** Returns the track between two ends, or `undefined` if one of them is not on the stage. */
 export function trackBetween(layout: Layout, network: Network, link: Link): Track | undefined {
-  const seatOf = (end: number) => (end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1]);
+  const seatOf = (end: number) => (end > 0 ? layout.replicas[end - 1] : seatOfClient(layout, -end));
   const [from, to] = [seatOf(link.from), seatOf(link.to)];
   if (!from || !to) {
     return undefined;
@@ -210,7 +219,18 @@ export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: numb
 function gutterTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
   if (isClientLink(link)) {
     const [card, lane] = link.from < 0 ? [from, CLIENT_LANES.request] : [to, CLIENT_LANES.answer];
-    const x = boxAround(card).x + lane * card.r;
+    const [own = card] = layout.clients;
+    const x = boxAround(own).x + lane * own.r;
+    if (card !== own) {
+      // The other clients are above the logs, so their messages first run along the band to the gutter.
+      const y = bandBottom(layout) + UNDER_BAND;
+      const corners = [
+        { x: card.x, y },
+        { x, y },
+        { x, y: Math.max(from.y, to.y) },
+      ];
+      return { from, to, bend: 0, corners: link.from < 0 ? corners : corners.reverse() };
+    }
     const corners = [{ x, y: Math.max(from.y, to.y) }];
     return link.from < 0
       ? { from: { ...from, x }, to, bend: 0, corners }
@@ -229,16 +249,11 @@ function gutterTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
 }
 
 /** Returns the track between replicas in a line. It passes over those in between. */
-function overheadTrack(
-  { clients: [card], count }: Layout,
-  from: Disc,
-  to: Disc,
-  link: Link,
-): Track {
-  const seat = link.from < 0 ? to : from;
-  const [top, bottom] = [card ? card.y + card.r : 0, seat.y - seat.r];
+function overheadTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
+  const [card, seat] = link.from < 0 ? [from, to] : [to, from];
+  const [top, bottom] = [bandBottom(layout), seat.y - seat.r];
   if (isClientLink(link)) {
-    const isBelow = card !== undefined && Math.abs(seat.x - card.x) < (card.halfWidth ?? 0);
+    const isBelow = Math.abs(seat.x - card.x) < (card.halfWidth ?? 0);
     return isBelow
       ? { from: { ...from, x: seat.x }, to: { ...to, x: seat.x }, bend: 0 }
       : elbowTrack(from, to, { y: top + OVERHEAD_LANES.client * (bottom - top) });
@@ -247,8 +262,12 @@ function overheadTrack(
   return reach === 1
     ? { from, to, bend: 0 }
     : elbowTrack(from, to, {
-        y: bottom - ((OVERHEAD_LANES.spread * reach) / count) * (bottom - top),
+        y: bottom - ((OVERHEAD_LANES.spread * reach) / layout.count) * (bottom - top),
       });
+}
+
+function bandBottom({ clients }: Layout): number {
+  return Math.max(0, ...clients.map(({ y, r }) => y + r));
 }
 
 /** Returns how far a link reaches, plus a fraction that gives overlapping links of one reach their own lanes. */

@@ -20,11 +20,14 @@ import { RaftEditor } from "./raft-editor.js";
 
 export { TABLES } from "../../../../base/wasm/tables.js";
 
-const FILES = import.meta.glob<string>("../../../../../../src/extras/figures/story/examples/*.txt", {
-  query: "?raw",
-  import: "default",
-  eager: true,
-});
+const FILES = import.meta.glob<string>(
+  "../../../../../../src/extras/figures/story/examples/*.txt",
+  {
+    query: "?raw",
+    import: "default",
+    eager: true,
+  },
+);
 const STORIES = Object.values(FILES);
 const FIRST_TEXT = FILES["../../../../../../src/extras/figures/story/examples/figure-8.txt"] ?? "";
 

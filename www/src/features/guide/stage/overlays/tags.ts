@@ -18,6 +18,7 @@ import {
   type Layout,
   LINKED_MAX,
   orderOf,
+  seatOfClient,
 } from "../../../../picture/paint/layout.js";
 import { drawSkipMark, STACKED_HEIGHT } from "../../../../picture/paint/logs/cells.js";
 import type { Look } from "../../../../picture/paint/look.js";
@@ -86,7 +87,7 @@ export function placeTags(brush: Brush, picture: Picture, pills: readonly Disc[]
   const links = facts.remarks.length > 0 ? dotsOnLinks(layout, look) : [];
   for (const { end, lines: all, brief = all, isAlarm } of facts.remarks) {
     const lines = isSmall ? brief : all;
-    const seat = end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1];
+    const seat = end > 0 ? layout.replicas[end - 1] : seatOfClient(layout, -end);
     // Regions show the client's distances themselves.
     if (seat && (end > 0 || layout.kind !== "regions")) {
       const tag = measure(

@@ -26,10 +26,13 @@ interface StageText {
   readonly hint: string;
 }
 
-const TEXTS = import.meta.glob<StageText>("../../../../../../src/extras/judge/text/en/stages/*.md", {
-  eager: true,
-  import: "default",
-});
+const TEXTS = import.meta.glob<StageText>(
+  "../../../../../../src/extras/judge/text/en/stages/*.md",
+  {
+    eager: true,
+    import: "default",
+  },
+);
 
 export type Section = "rules" | "hint" | "functions";
 
