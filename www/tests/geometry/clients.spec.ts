@@ -5,9 +5,9 @@ import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { sceneNow } from "../../src/model/describe/simulated.js";
 import { hit } from "../../src/picture/paint/hit.js";
 import { boxAround, gapBetween, seatOfClient } from "../../src/picture/paint/layout.js";
-import { isIn } from "./ink.js";
+import { isIn, middleOf } from "./ink.js";
 import { illegible } from "./legibility.js";
-import { leaderOf, runFor, started } from "./moments.js";
+import { runFor, started } from "./moments.js";
 import { ARRANGEMENTS, type Drawn, expectNoFaults, inEverySize } from "./pictures.js";
 
 const { ring, rows, disk, regions } = ARRANGEMENTS;
@@ -25,7 +25,7 @@ function afterPuts(count: number): Simulation {
   const world = runFor(started({ replicas: 5 }), 500_000);
   for (let value = 1; value <= count; value += 1) {
     const operation = { put: { key: "x", value: String(value) } };
-    const to = value === 2 ? "follower" : leaderOf(world);
+    const to = value === 2 ? "follower" : "leader";
     world.apply({ request: { operation, to, new_client: true } });
   }
   return runFor(world, 3_000_000);
@@ -36,7 +36,7 @@ function* faultsIn(drawn: Drawn) {
   const used = scene.clients.filter(({ usedAt }) => usedAt);
   for (const { id, state } of used) {
     const seat = seatOfClient(layout, id);
-    const shown = texts.filter((ink) => seat && isIn(ink, boxAround(seat)));
+    const shown = texts.filter((ink) => seat && isIn(middleOf(ink.box), boxAround(seat)));
     if (
       !seat ||
       !shown.some(({ mark }) => mark.text.startsWith(state?.kind === "done" ? "✓" : "✕"))
@@ -61,7 +61,12 @@ for (const count of [1, 3, 10]) {
     const scene = {
       ...sceneNow(afterPuts(count)),
       messages: [],
-      regions: { groups: [[1, 2], [3, 4], [5]], client: 1 },
+      regions: {
+        groups: [[1, 2], [3, 4], [5]],
+        client: 1,
+        names: ["A", "B", "C"],
+        distances: ["9 ms", "9 ms"],
+      },
     };
     expect(scene.clients.filter(({ usedAt }) => usedAt)).toHaveLength(count);
     for (const [name, parts] of Object.entries(LAYOUTS)) {

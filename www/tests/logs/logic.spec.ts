@@ -14,7 +14,7 @@ import { sheetOf } from "../../src/features/authoring/logs/scene.js";
 import { clusterOf, storyOf, storyText } from "../../src/features/authoring/logs/to-cluster.js";
 import { screenOf } from "../../src/features/authoring/story/pictures.js";
 import { goOn, inCopy, playedTo } from "../../src/model/core/world/copies.js";
-import { seatedClients } from "../../src/model/describe/simulated.js";
+import { seatedClients } from "../../src/model/core/world/details.js";
 import type { Scene } from "../../src/picture/scene/scene.js";
 import { THEME } from "../geometry/pictures.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";

@@ -13,7 +13,12 @@ import type { Client } from "../../picture/scene/scene.js";
 import type { Subject } from "../../picture/scene/subject.js";
 
 /** Returns the tooltip text, or `undefined` if the subject no longer exists. */
-export function hoverText(subject: Subject, { view, messages }: Frame, run: RunningWorld) {
+export function hoverText(
+  subject: Subject,
+  { view, messages }: Frame,
+  run: RunningWorld,
+  drawn: readonly Client[],
+) {
   switch (subject.kind) {
     case "replica": {
       const replica = view.replicas.find(({ id }) => id === subject.id);
