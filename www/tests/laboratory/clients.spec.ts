@@ -105,7 +105,9 @@ test("without a leader, one sentence stands for all the replicas that are down",
     wait(lab, 100_000);
     lab.submit(put(1));
     const told = kinds(read(lab, undefined, 400).filter(({ fact }) => "operation" in fact));
-    expect(told, `seed ${seed}`).toEqual([...new Set(told)]);
+    // A redirect sends the request to a second replica.
+    const waits = told.filter((kind) => kind !== "request");
+    expect(waits, `seed ${seed}`).toEqual([...new Set(waits)]);
   }
 });
 

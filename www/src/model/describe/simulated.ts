@@ -104,8 +104,11 @@ function stateOf({ current }: ClientView, ending: Notice | undefined): Client["s
     return undefined;
   }
   const command = commandText(what.gave_up.operation);
-  const text = what.gave_up.new_client
-    ? `✕ ${say(words.card_unconfirmed, { command })}`
-    : say(words.card_gave_up, { command });
-  return { kind: "failed", text };
+  return what.gave_up.new_client
+    ? {
+        kind: "failed",
+        text: `✕ ${say(words.card_unconfirmed, { command })}`,
+        brief: `✕ ${command}`,
+      }
+    : { kind: "failed", text: say(words.card_gave_up, { command }) };
 }

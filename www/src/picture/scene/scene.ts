@@ -206,9 +206,13 @@ export interface Client {
   /** Clients count from 1, and `clients` is ordered by ID. */
   readonly id: number;
   readonly name: string;
-  /** The latest request or its answer. */
+  /** The latest request or its answer. A narrow card may show only the `brief` text. */
   readonly state?:
-    | { readonly kind: "waiting" | "done" | "failed"; readonly text: string }
+    | {
+        readonly kind: "waiting" | "done" | "failed";
+        readonly text: string;
+        readonly brief?: string;
+      }
     | undefined;
   /** The number of times that the current request has been sent. */
   readonly attempts?: number | undefined;

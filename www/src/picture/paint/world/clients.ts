@@ -149,7 +149,7 @@ function drawCard(
     const shown =
       brush
         .font("left", 700, Math.floor(clamp(TEXT_MIN, fitting, stateSize)))
-        .firstFitting([text], room) ?? brush.fitted(state.text, room);
+        .firstFitting([text], room) ?? brush.fitted(state.brief ?? state.text, room);
     brush.squeezed(shown, start, seat.y + SHARES.line * r, colour, end - start);
   }
 }
