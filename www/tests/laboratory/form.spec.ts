@@ -61,8 +61,6 @@ test("requests without a majority queue, and are shown in one row", async ({
   expect(
     await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 3).filter(Boolean)),
   ).toEqual(["x=1"]);
-  // While the narrator explains, it counts the copies itself.
-  await cluster.getByRole("button", { name: "Skip" }).click();
   const output = form.locator("output");
   await expect(output).toHaveText(
     "Saving x = 1 … No majority can answer. R2 has 2 of 3 needed copies. 2 more wait: you send one request at a time. A leader's “Put here” skips the queue.",

@@ -124,7 +124,7 @@ test("the network is split by clicks alone, and a certain replica is asked", asy
   await setRequestOption(cluster, "Send to", "R2");
   await cluster.getByRole("button", { name: "Put", exact: true }).click();
   await expect
-    .poll(async () => (await view(cluster)).clients.find(({ id }) => id === 1)?.believed_leader)
+    .poll(async () => (await view(cluster)).clients.find(({ id }) => id === 1)?.current?.asked)
     .toBe(2);
 });
 

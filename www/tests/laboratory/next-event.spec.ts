@@ -23,6 +23,7 @@ for (const obstacle of OBSTACLES) {
   }) => {
     lab.open("first-election", 500_000);
     const world = lab.simulation;
+    lab.tellLeader();
     lab.submit({ put: { key: "x", value: "1" } });
     // The put's copies are in flight.
     lab.goTo(515_000);

@@ -282,7 +282,7 @@ test("a new branch keeps the sentences of its past, and another branch lists non
   expect(toldKinds(lab) ?? []).not.toContain("fault");
 });
 
-test("a request that a follower will redirect does not take the usual route", ({ lab }) => {
+test("a request takes the usual route only after its redirect", ({ lab }) => {
   const { requests } = lab.controller;
   begin(lab);
   lab.addForm(() => "2");
@@ -292,7 +292,7 @@ test("a request that a follower will redirect does not take the usual route", ({
       return kinds(read(lab));
     });
     expect(again).toBe("routine");
-    expect(atFollower).toMatch(/^request redirect request /);
+    expect(atFollower).toBe("request redirect routine");
   }
   // A follower serves this read itself.
   const [, again] = [1, 2].map(() => {

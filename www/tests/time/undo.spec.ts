@@ -99,7 +99,7 @@ for (const reloads of [false, true]) {
   });
 }
 
-test("a put is told without the action that directs it, and a refused one records nothing", ({
+test("a put is told as a step, and a refused one records nothing", ({
   lab,
 }) => {
   const leader = lab.elect();
@@ -111,10 +111,9 @@ test("a put is told without the action that directs it, and a refused one record
 
   lab.submit({ put: { key: "x", value: "1" } });
   expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
-  expect(lab.controller.state.status).not.toContain("next request");
-  // While the user waits, a leader's put comes from another client.
+  // The value is too long for a further client too.
   lab.controller.requests.putHere(leader);
-  expect(lab.simulation.recording().interventions).toHaveLength(2);
+  expect(lab.simulation.recording().interventions).toHaveLength(1);
 });
 
 test("an undo replays about as many events as a step back, and keeps the side panel's tab", ({

@@ -9,7 +9,7 @@ export class LeaderSearch {
   /** True until the request is sent to the leader, or the cluster has none. */
   isUnderWay = true;
   #sentences = 0;
-  /** The replica whose redirect has had no sentence. */
+  /** The replica whose redirect to the leader has had no sentence. */
   #via: number | undefined;
 
   observe({ asked }: RequestView, { leader }: View): void {
@@ -17,7 +17,7 @@ export class LeaderSearch {
   }
 
   /** Returns the steps to report in place of a new step. */
-  shorten(step: RequestStep, { replicas }: View): RequestStep[] {
+  shorten(step: RequestStep, { replicas, leader }: View): RequestStep[] {
     const via = this.#via;
     this.#via = undefined;
     if (!this.isUnderWay) {
@@ -34,7 +34,7 @@ export class LeaderSearch {
     }
     this.#sentences += 1;
     if (this.#sentences > SENTENCES_MAX) {
-      this.#via = step.kind === "redirect" ? step.replica : undefined;
+      this.#via = step.kind === "redirect" && step.leader === leader ? step.replica : undefined;
       return [];
     }
     const target = step.kind === "request" ? replicas[step.replica - 1] : undefined;

@@ -61,8 +61,6 @@ export class RequestReporter implements Reporter {
   #first: number | undefined;
   /** The number of attempts before the latest fault or election. */
   #attemptsBefore = 0;
-  /** The number of faults and elections during the request. */
-  #situation = 0;
   /** The time at which the client stops waiting for a reply to its latest attempt, if that is known. */
   #deadlineUs: number | undefined;
   /** The end of the client's pause before its next attempt. It is too late if a frame has passed the pause's start. */
@@ -242,7 +240,6 @@ export class RequestReporter implements Reporter {
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
     );
     if (isNewSituation && this.#committed !== undefined) {
-      this.#situation += 1;
       this.#unusualAttempt = attempts;
     }
     if (isNewSituation || this.#committed === undefined || this.isSearching) {
@@ -363,7 +360,7 @@ export class RequestReporter implements Reporter {
     }
     // Several replicas may be down, and one sentence stands for them all.
     if (kind === "tries_others" || (kind === "unanswered" && step.isDown)) {
-      return this.#mentions.tryAdd([kind, "down", this.#situation]);
+      return this.#mentions.tryAdd([kind, "down"]);
     }
     // An entry outlasts the attempt that made it, and so does a leader's lack of a majority.
     const isLasting = "index" in step || kind === "lacks_confirmations";
