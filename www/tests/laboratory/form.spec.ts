@@ -63,7 +63,7 @@ test("requests without a majority queue, and are shown in one row", async ({
   ).toEqual(["x=1"]);
   const output = form.locator("output");
   await expect(output).toHaveText(
-    "Saving x = 1 … No majority can answer. R2 has 2 of 3 needed copies. 2 more wait: you send one request at a time. A leader's “Put here” skips the queue.",
+    "Saving x = 1 … No majority can answer. R2 has 2 of 3 needed copies. 2 more wait. A leader's “Put here” skips the queue.",
   );
 
   await page.setViewportSize({ width: 360, height: 700 });

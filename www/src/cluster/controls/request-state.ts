@@ -114,11 +114,11 @@ function waiting(
   const copies =
     counts && lacksMajority && current ? copiesState(run, view, current.sequence) : undefined;
   const reason = copies?.brief ?? (obstacle ? words[`${obstacle}_briefly`] : words.one_at_a_time);
-  const queue = [counted(words.queued, queued), client.has_queued_put && words.skips_queue];
+  const queue = counted(client.has_queued_put ? words.queued_puts : words.queued, queued);
   return {
     state: "waiting",
     text: html`${first} ${obstacle && html`<em>${joined("sentences", [words[obstacle], copies?.text])}</em>`}
-      ${current && queued > 0 ? html`<small>${joined("sentences", queue)}</small>` : nothing}`,
+      ${current && queued > 0 ? html`<small>${queue}</small>` : nothing}`,
     brief: obstacle || count > 1 ? say(words.waiting_briefly, { count, reason }) : underWay,
   };
 }
