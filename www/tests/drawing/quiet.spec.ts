@@ -109,6 +109,7 @@ test("the first put repeats at most 250 moments, and takes no longer for that", 
   const screen = new Screen(lab);
   lab.goTo(1_000_000);
   COMMANDS.play.run(controller);
+  lab.tellLeader();
   lab.submit(PUT);
   const frames = screen.pass(60, () => !controller.narrator.queue);
   const repeated = frames.filter(({ nowUs }, at) => nowUs === frames[at - 1]?.nowUs);

@@ -99,9 +99,7 @@ for (const reloads of [false, true]) {
   });
 }
 
-test("a put is told as a step, and a refused one records nothing", ({
-  lab,
-}) => {
+test("a put is told as a step, and a refused one records nothing", ({ lab }) => {
   const leader = lab.elect();
   const tooLong = "1".repeat(4097);
   lab.addForm(() => tooLong);

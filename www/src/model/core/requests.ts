@@ -48,20 +48,46 @@ export class Requests {
 
   /**
    * Sends a request to the cluster as client 1. A read uses the mode `reads`, or by default the
-   * protocol's mode. Rejects with an error that can be shown to the user.
+   * protocol's mode. Rejects with an error that can be shown to the user. `form` is given for the form's own request.
    */
-  ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
-    return this.#ask(operation, { reads }, by, "host");
+  ask(
+    operation: Operation,
+    reads?: ReadMode,
+    by: By = "person",
+    form?: Pick<Choices, "target">,
+  ): Promise<Answer> {
+    const { guide, status, session, actions, narrator } = this.#uses;
+    void session.wake();
+    // The host may change its objects while the request waits for a world.
+    const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
+    const answer = session.isComing
+      ? session.whenThere(() => this.#request(what, how, form?.target))
+      : this.#request(what, how, form?.target);
+    // Scripts and lessons also ask in the user's name, and keep their timing.
+    narrator.acted(form ? "person" : "host");
+    if (by === "person") {
+      // As with an action, the outcome of the previous command is now stale.
+      status.clear();
+      guide()?.acted({ asked: { operation } });
+    }
+    // With this handler a caller may drop the promise without an unhandled rejection.
+    answer.then(
+      (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
+      (error) => {
+        actions.report(by, { asked: { operation } }, { unanswered: { reason: errorText(error) } });
+      },
+    );
+    return answer;
   }
 
   /** Sends the request of the user's form. Resolves with its answer, unless a seek prevents the press, and rejects like `ask`. */
-  async submit(operation: Operation, choices: Choices = {}): Promise<Answer | undefined> {
+  async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
     const { store, status, actions } = this.#uses;
     return actions.press(() => {
       store.set({ hasRequested: true });
       const queued = () => this.#view?.clients[PERSON - 1]?.queued ?? 0;
       const queuedBefore = queued();
-      const answer = this.#ask(operation, choices, "person", "person");
+      const answer = this.ask(operation, reads, "person", { target });
       if ("put" in operation && queued() > queuedBefore) {
         status.show(words.put_queued, "remark");
       }
@@ -110,31 +136,6 @@ export class Requests {
   #attempt(action: RequestAction): boolean {
     this.#uses.store.set({ hasRequested: true });
     return this.#uses.actions.attempt(action);
-  }
-
-  /** Scripts and lessons also ask in the user's name. They keep their timing, because `timedBy` is then the host. */
-  #ask(operation: Operation, { reads, target }: Choices, by: By, timedBy: By): Promise<Answer> {
-    const { guide, status, session, actions, narrator } = this.#uses;
-    void session.wake();
-    // The host may change its objects while the request waits for a world.
-    const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = session.isComing
-      ? session.whenThere(() => this.#request(what, how, target))
-      : this.#request(what, how, target);
-    narrator.acted(timedBy);
-    if (by === "person") {
-      // As with an action, the outcome of the previous command is now stale.
-      status.clear();
-      guide()?.acted({ asked: { operation } });
-    }
-    // With this handler a caller may drop the promise without an unhandled rejection.
-    answer.then(
-      (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
-      (error) => {
-        actions.report(by, { asked: { operation } }, { unanswered: { reason: errorText(error) } });
-      },
-    );
-    return answer;
   }
 
   #sendTo(target: number, operation: Operation): void {
