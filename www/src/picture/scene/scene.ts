@@ -203,17 +203,23 @@ export interface Disk {
 }
 
 export interface Client {
-  /** Clients count from 1, in the order of `clients`. */
+  /** Clients count from 1, and `clients` is ordered by ID. */
   readonly id: number;
   readonly name: string;
-  /** The latest request or its answer. */
+  /** The latest request or its answer. A narrow card may show only the `brief` text. */
   readonly state?:
-    | { readonly kind: "waiting" | "done" | "failed"; readonly text: string }
+    | {
+        readonly kind: "waiting" | "done" | "failed";
+        readonly text: string;
+        readonly brief?: string;
+      }
     | undefined;
   /** The number of times that the current request has been sent. */
   readonly attempts?: number | undefined;
   /** The number of requests that wait for the current one to end. */
   readonly queued?: number | undefined;
+  /** The event in which the user has sent its latest request, unless it is the user's own client. It always gets a place. */
+  readonly usedAt?: number | undefined;
   /** The replica whose answer the client waits for. */
   readonly asked?: number | undefined;
   readonly isAway?: boolean | undefined;
