@@ -40,7 +40,7 @@
 //! | `draw` | generates the world |
 //! | `nemesis` | draws the faults: their kinds, those that depend on the world's state, and scripted attacks |
 //! | `run` | applies the faults to the world |
-//! | [`liveness`] | chooses the surviving replicas, and checks that they converge |
+//! | `liveness` | chooses the surviving replicas, and checks that they converge |
 //! | `monitor`, `log_oracle` | checks beyond the world's own: against the log, and with the [complete checker](raftarium_history) |
 //! | `coverage` | the coverage goals |
 //! | [`replay()`] | repeats a saved run, and checks it again |

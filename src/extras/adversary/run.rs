@@ -1,5 +1,5 @@
 //! Runs one world under the monitor. Every fault is applied as an action and recorded, so that the run can be
-//! [replayed](super::case).
+//! [replayed](super::replay()).
 
 use raftarium_sim::action::{Action, UnfinishedWrite};
 use raftarium_sim::scenario::{Scenario, TimedAction};

@@ -67,7 +67,7 @@ fn every_shipped_scenario_has_its_digest() {
         let digest = digest(file.scenario());
         writeln!(digests, "{} {digest:08x}", file.name).expect("it is a string");
     }
-    pins::assert_pinned("src/runs/link/digests.txt", &digests);
+    pins::assert_pinned("link/digests.txt", &digests);
 }
 
 /// Checks that the digest of each older edition of a shipped scenario matches the edition's
@@ -127,7 +127,7 @@ fn the_bytes_never_change() {
             assert_eq!(format!("={found}"), bytes, "{kind} {json}");
         }
     }
-    pins::assert_pinned("tests/commands_and_files/links/v1/bytes.txt", &lines);
+    pins::assert_pinned("../../tests/commands_and_files/links/v1/bytes.txt", &lines);
     let next = u8::try_from(actions.len()).expect("there are few");
     assert!(
         actions.into_iter().eq(0..next),

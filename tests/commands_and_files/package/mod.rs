@@ -3,6 +3,7 @@
 mod attributes;
 mod contents;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -61,24 +62,28 @@ fn dependencies(package: &str, arguments: &[&str]) -> Vec<String> {
 /// A page opens as soon as the player is built, so an extra would make every newcomer wait for it.
 #[test]
 fn the_cluster_depends_on_no_extra() {
-    let extras_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/extras");
-    let is_extra = |package: &&Value| {
-        Path::new(package["manifest_path"].as_str().expect("a path")).starts_with(&extras_folder)
-    };
     let packages = packages();
-    let extras_of = |name: &str| -> Vec<&Value> {
-        let arguments = [
-            "--target",
-            "wasm32-unknown-unknown",
-            "--target",
-            "host-tuple",
-            "--all-features",
-        ];
-        let used = dependencies(&format!("raftarium-{name}"), &arguments);
-        let extras = packages.iter().filter(is_extra).map(|extra| &extra["name"]);
-        extras
-            .filter(|extra| used.iter().any(|name| *extra == name))
-            .collect()
+    let extras_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/extras");
+    // Cargo lists a package's dependencies for all targets and features, with those of its tests and its build script.
+    let extras_of = |name: &str| {
+        let mut names = vec![Value::from(format!("raftarium-{name}"))];
+        let mut extras = BTreeSet::new();
+        while let Some(name) = names.pop() {
+            let package = packages.iter().find(|package| package["name"] == name);
+            for used in package.expect("it is ours")["dependencies"]
+                .as_array()
+                .expect("a list")
+            {
+                match used["path"].as_str() {
+                    Some(path) if Path::new(path).starts_with(&extras_folder) => {
+                        extras.insert(used["name"].as_str().expect("a name"));
+                    }
+                    Some(_) => names.push(used["name"].clone()),
+                    None => {}
+                }
+            }
+        }
+        Vec::from_iter(extras)
     };
     for name in [
         "raft",

@@ -38,7 +38,7 @@ pub struct Sentences {
     pub assumptions: Vec<String>,
 }
 
-/// Names a doubt's line before its [reading](doubted_reading).
+/// Names a doubt's line before its reading.
 pub fn doubt(doubt: &Doubt) -> Text {
     sentence!(doubt, line = doubt.line, reading = doubted_reading(doubt))
 }
