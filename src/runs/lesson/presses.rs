@@ -13,6 +13,8 @@ use super::replay::seek;
 
 /// The client of the page's user.
 const PERSON: ClientId = ClientId(1);
+/// Version 0.10.0 took its spare clients from above this ID.
+const OLD_SPARES_ABOVE: u16 = 101;
 
 /// Returns the actions among the first `end_events` events that count and need permission. `timeline` follows
 /// the run that has the actions `done`, and may be left at any moment.
@@ -54,7 +56,9 @@ fn only_sends_request(press: &[Intervention], timeline: &mut Timeline) -> bool {
         return false;
     };
     // Any other sender must be a spare client with a put, and none of the exercise's own.
-    if sender.0 <= usual.clients + 1 || !matches!(operation, Operation::Put { .. }) {
+    if sender.0 <= OLD_SPARES_ABOVE.max(usual.clients + 1)
+        || !matches!(operation, Operation::Put { .. })
+    {
         return false;
     }
     let mut workload = usual;

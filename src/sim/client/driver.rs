@@ -158,6 +158,7 @@ impl Clients {
                 new_client,
             } => {
                 self.add_clients(client, out);
+                self.end_single_attempt(client, now_us, out);
                 let request = NewRequest {
                     operation: operation.clone(),
                     reads,
@@ -180,11 +181,8 @@ impl Clients {
             Action::SetWorkload { workload } => {
                 self.load.change(workload, now_us);
                 self.add_clients(self.last_working(), out);
-                // A further client may wait for ever, so it gives up when the workload needs it.
                 for id in (FIRST_WORKING..=self.last_working().0).map(ClientId) {
-                    if self.client_mut(id).sends_once() && !self.client_mut(id).is_away() {
-                        self.follow(id, Next::Send, now_us, out);
-                    }
+                    self.end_single_attempt(id, now_us, out);
                 }
                 self.plan_offer(out);
             }
@@ -198,6 +196,13 @@ impl Clients {
             }
             // The other settings do not affect clients.
             _ => {}
+        }
+    }
+
+    /// Makes a further client give up, because it could wait for ever, and other requests need it now.
+    fn end_single_attempt(&mut self, id: ClientId, now_us: u64, out: &mut impl ClientOutput) {
+        if self.client_mut(id).sends_once() && !self.client_mut(id).is_away() {
+            self.follow(id, Next::Send, now_us, out);
         }
     }
 

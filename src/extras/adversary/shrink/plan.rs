@@ -178,7 +178,16 @@ fn watch(world: &mut World, recording: &Recording, steps: &mut Vec<PlannedAction
         };
         world.take_notices();
         let done = intervention.repeat(world);
-        if let Some(resolved) = world.take_notices().into_iter().find_map(done_by) {
+        if let Some(mut resolved) = world.take_notices().into_iter().find_map(done_by) {
+            // The world chooses a further client itself, and refuses a request that names one.
+            if let Action::Request {
+                client,
+                new_client: true,
+                ..
+            } = &mut resolved
+            {
+                *client = None;
+            }
             step.action = resolved;
         }
         steps.push(step);
@@ -300,6 +309,16 @@ mod tests {
             let seen_again = recording.replay(lived.events()).unwrap();
             assert_eq!(lived.digest(), seen_again.digest(), "seed {seed}");
         }
+    }
+
+    #[test]
+    fn a_put_of_a_further_client_can_be_planned() {
+        let mut timeline = Timeline::new(Scenario::from_json(r#"{ "replicas": 3 }"#).unwrap(), 7);
+        let put = r#"{ "request": { "operation": { "put": { "key": "x", "value": "1" } }, "to": 2, "new_client": true } }"#;
+        let put = Action::from_json(put).unwrap();
+        timeline.apply(put.clone()).unwrap();
+        let plan = Plan::of(&timeline.recording(), Ending::None).unwrap();
+        assert_eq!(plan.steps[0].action, put);
     }
 
     /// Removes the pause at the start of a plan, which changes the ids of later messages. The heartbeats that

@@ -118,6 +118,20 @@ fn a_further_client_waits_without_an_alarm_until_the_workload_needs_it() {
 }
 
 #[test]
+fn a_waiting_further_client_gives_up_for_another_request() {
+    let mut world = led_by_r1();
+    world.apply(Action::crash(R3)).unwrap();
+    world.apply(put_at(R3, "1", true)).unwrap();
+    let client = last_client(&world).id;
+    let get = raftarium_raft::kv::Operation::Get { key: "x".into() };
+    world
+        .apply(Action::request(Some(client), get, None))
+        .unwrap();
+    wait(&mut world, 2_000_000);
+    assert_eq!(answers(&mut world), [Answer::Value { value: None }]);
+}
+
+#[test]
 fn a_further_client_is_not_refused_for_its_earlier_session() {
     let mut scenario = super::scenario();
     scenario.store.session_expiry_us = 100_000;
