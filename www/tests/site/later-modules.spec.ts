@@ -50,6 +50,10 @@ test("a cluster runs on the player alone, and the other features wait with a not
     const site = server.resolvedUrls?.local[0];
     await page.goto(`${site}#laboratory`);
     await ready(page.locator("raft-cluster"));
+    // The panels, and the code that opens files, need no later module.
+    await page.evaluate(() =>
+      Promise.all(["raft-help", "raft-course"].map((name) => customElements.whenDefined(name))),
+    );
     await askedTwice(page);
     await expect(notice(page)).toBeHidden();
     await use(page, "Plots");

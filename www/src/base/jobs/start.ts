@@ -29,7 +29,7 @@ export interface WorkerScript<Served extends Jobs> {
    * Returns the same jobs for the page's thread. A script may offer this only if each of its jobs
    * is shorter than a frame, and none runs a user's code.
    */
-  inPage?(): { jobs: Served; close(): void };
+  inPage?(): Promise<{ jobs: Served; close(): void }>;
 }
 
 /** A started worker, or its substitute in the page. */
@@ -59,7 +59,7 @@ export async function startRunner<Served extends Jobs>(
     return workerRunner(fromBlob, "blob");
   }
   if (script.inPage) {
-    return pageRunner(script.inPage());
+    return pageRunner(await script.inPage());
   }
   throw new Error(words.no_worker);
 }

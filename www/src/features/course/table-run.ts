@@ -9,8 +9,7 @@ import type { Place, WorkerScript } from "../../base/jobs/start.js";
 import { say } from "../../base/text/say.js";
 import { CoreError, errorText, isTrap } from "../../base/wasm/errors.js";
 import { TOOLS_MODULE } from "../../base/wasm/modules.js";
-import { TOOLS } from "../../base/wasm/tools.js";
-import { type TableJobs, tableJobs } from "./jobs.js";
+import type { TableJobs } from "./jobs.js";
 import type { TableRequest, TableResult, TableState } from "./protocol.js";
 import TableFile from "./worker.js?worker";
 
@@ -24,7 +23,12 @@ const SCRIPT: WorkerScript<TableJobs> = {
   file: TableFile,
   blob: () => import("./worker.js?worker&inline"),
   modules: () => TOOLS_MODULE.load(),
-  inPage() {
+  async inPage() {
+    // Only this fallback needs the full module's script, for which dropping a file would otherwise wait.
+    const [{ TOOLS }, { tableJobs }] = await Promise.all([
+      import("../../base/wasm/tools.js"),
+      import("./jobs.js"),
+    ]);
     const { life } = TOOLS;
     return tableJobs({
       sliceMs: PAGE_SLICE_MS,
