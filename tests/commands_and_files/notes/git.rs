@@ -82,7 +82,7 @@ fn settings_for_another_folder_do_not_replace_the_usual_rules() {
         ("home/.config/git/ignore", "*.key"),
         (
             "home/.gitconfig",
-            "[includeIf \"gitdir:~/work/\"]\npath = work.config",
+            "[includeIf \"gitdir:~/else/\"]\npath = work.config",
         ),
         ("home/work.config", "[core]\nexcludesFile = ~/work.ignore"),
         ("home/work.ignore", "*.log"),
@@ -260,7 +260,7 @@ const SETTINGS: [&str; 6] = [
     "[core] excludesFile = ~/mine",
     "[core]\nexcludesFile = \"~/a#b\"",
     "[core]\nignoreCase = True",
-    "[includeIf \"gitdir:~/work/\"]\npath = ~/included",
+    "[includeIf \"gitdir:~/else/\"]\npath = ~/included",
     "[includeIf \"gitdir:course/\"]\npath = ~/included",
     "[user]\nname = A",
 ];
