@@ -26,13 +26,18 @@ impl<'a> Explained<'a> {
     /// refuses it for the same reason.
     pub(super) fn new(notice: &'a Notice, world: &World) -> Self {
         let (action, refusal) = match &notice.what {
-            TraceEvent::Done { action } => (Some(action), None),
-            TraceEvent::Skipped { action } => (Some(action), world.refusal(action)),
+            TraceEvent::Done { action, message } => {
+                let summary = message.as_ref().map(|named| &named.summary);
+                (Some(raftarium_text::action_on(action, summary)), None)
+            }
+            TraceEvent::Skipped { action } => {
+                (Some(raftarium_text::action(action)), world.refusal(action))
+            }
             _ => (None, None),
         };
         Self {
             notice,
-            action: action.map(raftarium_text::action),
+            action,
             reason: refusal.as_ref().map(ToString::to_string),
         }
     }

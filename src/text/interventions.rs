@@ -3,8 +3,10 @@
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::ClientId;
 use raftarium_sentence::{Join, Text, ToText, sentence};
-use raftarium_sim::action::{Action, Target, UnfinishedWrite};
+use raftarium_sim::action::{Action, MessageId, Target, UnfinishedWrite};
+use raftarium_sim::causality::MessageSummary;
 use raftarium_sim::scenario::{Latency, LinkQuality, Protocol, ReadMode, ReplicationMode};
+use raftarium_sim::view::Endpoint;
 
 use super::notices::{name as client_name, seconds};
 use super::requests::request;
@@ -12,12 +14,19 @@ use super::requests::request;
 include!(concat!(env!("OUT_DIR"), "/interventions.rs"));
 
 /// Returns an action as a command in words, such as "crash R2" or "heal all links".
-#[expect(clippy::too_many_lines, reason = "it has one arm for each action")]
 pub fn action(action: &Action) -> String {
+    action_on(action, None)
+}
+
+/// Like [`action`], but describes the message that the action names, if its `summary` is known.
+#[expect(clippy::too_many_lines, reason = "it has one arm for each action")]
+pub fn action_on(action: &Action, summary: Option<&MessageSummary>) -> String {
+    let message_name =
+        |MessageId(id)| summary.map_or_else(|| sentence!(numbered_message, id), message);
     let text = match *action {
         Action::Tick { replica } => sentence!(tick, replica),
-        Action::Deliver { message } => sentence!(deliver, message = message.0),
-        Action::Drop { message } => sentence!(drop, message = message.0),
+        Action::Deliver { message } => sentence!(deliver, message = message_name(message)),
+        Action::Drop { message } => sentence!(drop, message = message_name(message)),
         Action::Persist { replica } => sentence!(persist, replica),
         Action::Wake { client } => sentence!(wake, client = client_name(client)),
         Action::Offer {} => sentence!(offer),
@@ -40,6 +49,7 @@ pub fn action(action: &Action) -> String {
         }
 
         Action::TimeOut { replica } => sentence!(time_out, replica = name(replica)),
+        Action::Heartbeat { replica } => sentence!(heartbeat, replica = name(replica)),
         Action::JumpClock { replica, ticks: 1 } => {
             sentence!(jump_clock_once, replica = name(replica))
         }
@@ -67,9 +77,10 @@ pub fn action(action: &Action) -> String {
         Action::TransferLeadership { to: Some(to) } => sentence!(hand_over_to, to = name(to)),
         Action::TakeSnapshot { replica } => sentence!(take_snapshot, replica = name(replica)),
 
-        Action::Duplicate { message } => sentence!(duplicate, message = message.0),
-        Action::Hold { message } => sentence!(hold, message = message.0),
-        Action::Release { message } => sentence!(release, message = message.0),
+        Action::Duplicate { message } => sentence!(duplicate, message = message_name(message)),
+        Action::DropAll {} => sentence!(drop_all),
+        Action::Hold { message } => sentence!(hold, message = message_name(message)),
+        Action::Release { message } => sentence!(release, message = message_name(message)),
         Action::HoldNext { from, to, for_us } => {
             let (from, to) = (name(from), name(to));
             sentence!(hold_next, from, to, time = seconds(for_us))
@@ -172,6 +183,21 @@ pub fn action(action: &Action) -> String {
         },
     };
     text.english()
+}
+
+/// Describes a message by its ends, and by its kind as files spell it.
+fn message(summary: &MessageSummary) -> Text {
+    let end = |endpoint| match endpoint {
+        Endpoint::Replica(id) => id.to_string(),
+        Endpoint::Client(id) => client_name(id),
+    };
+    let kind = summary.kind.name();
+    sentence!(
+        message,
+        kind,
+        from = end(summary.from),
+        to = end(summary.to)
+    )
 }
 
 fn set_protocol(replica: Option<ReplicaId>, protocol: Protocol) -> Text {

@@ -16,6 +16,6 @@ pub mod printable;
 mod requests;
 
 pub use decisions::decision;
-pub use interventions::action;
+pub use interventions::{action, action_on};
 pub use notices::{decimal_seconds, event, seconds};
 pub use requests::{answered, request};

@@ -91,7 +91,10 @@ pub fn event(what: &TraceEvent) -> Option<String> {
             replica, refusal, ..
         } => sentence!(message_refused, replica, refusal),
         TraceEvent::Answered { .. } | TraceEvent::GaveUp { .. } => ended(what)?,
-        TraceEvent::Done { action } => sentence!(done, action = interventions::action(action)),
+        TraceEvent::Done { action, message } => {
+            let summary = message.as_ref().map(|named| &named.summary);
+            sentence!(done, action = interventions::action_on(action, summary))
+        }
         TraceEvent::Skipped { action } => {
             sentence!(skipped, action = interventions::action(action))
         }
@@ -105,6 +108,20 @@ pub fn event(what: &TraceEvent) -> Option<String> {
 /// Returns a sentence that describes how a client's operation ended.
 fn ended(what: &TraceEvent) -> Option<Text> {
     Some(match what {
+        TraceEvent::Answered {
+            client,
+            replica,
+            operation,
+            answer,
+            by_hand: true,
+            ..
+        } => sentence!(
+            answered_by_hand,
+            client = name(*client),
+            replica,
+            operation = request(operation),
+            answer = answered(answer)
+        ),
         TraceEvent::Answered {
             client,
             replica,

@@ -153,13 +153,11 @@ impl<O: Observer> Tracker<O> {
     fn switch_to(&mut self, new: Recording) {
         match &self.recording {
             Some(old) if old.seed == new.seed && old.scenario == new.scenario => {
+                let scenario = &old.scenario;
                 let (old, new) = (&old.interventions, &new.interventions);
                 let shared = old.iter().zip(new).take_while(|(a, b)| a == b).count();
                 for first in old.get(shared).into_iter().chain(new.get(shared)) {
-                    let fork = Moment {
-                        events: first.after_events,
-                        at_us: first.at_us,
-                    };
+                    let fork = first.before(scenario);
                     self.states.retain(|it| it.at() <= fork);
                 }
             }

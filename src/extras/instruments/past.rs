@@ -5,6 +5,9 @@ use std::ops::RangeInclusive;
 
 use raftarium_sim::{Goal, Intervention, Moment, Recording, World};
 
+/// The reason why a run by hand can be neither searched nor compared.
+pub(super) const NO_FUTURES: &str = "a run by hand does not go on by itself";
+
 /// An error in a job's request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {reason}")]
@@ -48,6 +51,9 @@ impl Past {
         goals: Vec<Goal>,
         from_us: u64,
     ) -> Result<Self, RequestError> {
+        if recording.scenario.by_hand {
+            return Err(RequestError::new("recording", &NO_FUTURES));
+        }
         let invalid = |error| RequestError::new("recording", &error);
         let line = recording.clone().shown_line();
         let carried = line.in_this_version().map_err(invalid)?;

@@ -2,7 +2,7 @@
 
 use raftarium_raft::{NUMBER_MAX, ReplicaId};
 use raftarium_sim::goal::{Check, check_name};
-use raftarium_sim::scenario::{ScenarioError, TimedAction, validate_action};
+use raftarium_sim::scenario::{Scenario, ScenarioError, TimedAction, validate_action};
 
 use super::{Lesson, Step};
 
@@ -32,16 +32,17 @@ impl Lesson {
         })?;
         for (number, step) in self.steps.iter().enumerate() {
             let located = |error: ScenarioError| error.within(format_args!("steps[{number}]"));
-            step.validate(scenario.total()).map_err(located)?;
+            step.validate(&scenario).map_err(located)?;
         }
         Ok(())
     }
 }
 
 impl Step {
-    fn validate(&self, replicas: u16) -> Result<(), ScenarioError> {
+    fn validate(&self, scenario: &Scenario) -> Result<(), ScenarioError> {
+        let replicas = scenario.total();
         if let Some(so) = &self.so {
-            let checked = Check::new(replicas).goal(so);
+            let checked = Check::new(scenario).goal(so);
             checked.map_err(|error| error.within("so"))?;
         }
         if let Some(from_us) = self.from_us {
@@ -58,7 +59,7 @@ impl Step {
         let Some(task) = &self.task else {
             return Ok(());
         };
-        let mut check = Check::new(replicas);
+        let mut check = Check::new(scenario);
         let goal = check.goal(&task.goal);
         goal.map_err(|error| error.within("task.goal"))?;
         for (number, case) in task.not_yet.iter().enumerate() {
@@ -66,7 +67,7 @@ impl Step {
                 |error: ScenarioError| error.within(format_args!("task.not_yet[{number}].if"));
             check.goal(&case.when).map_err(located)?;
             let path = format!("task.not_yet[{number}].example");
-            timed_actions(&path, &case.example, replicas)?;
+            timed_actions(&path, &case.example, scenario)?;
         }
         for (name, question) in [("guess", &task.guess), ("rule", &task.rule)] {
             let Some(question) = question else {
@@ -103,14 +104,18 @@ impl Step {
             }
         }
         moment("task.until_us", task.until_us, self.at_us.unwrap_or(0))?;
-        timed_actions("task.solution", &task.solution, replicas)
+        timed_actions("task.solution", &task.solution, scenario)
     }
 }
 
-fn timed_actions(path: &str, all: &[TimedAction], replicas: u16) -> Result<(), ScenarioError> {
+fn timed_actions(
+    path: &str,
+    all: &[TimedAction],
+    scenario: &Scenario,
+) -> Result<(), ScenarioError> {
     for (number, timed) in all.iter().enumerate() {
         let located = |error: ScenarioError| error.within(format_args!("{path}[{number}]"));
-        timed.validate(replicas).map_err(located)?;
+        timed.validate_for(scenario).map_err(located)?;
     }
     Ok(())
 }

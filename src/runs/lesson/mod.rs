@@ -168,7 +168,8 @@ pub enum Pane {
 pub struct Task {
     /// The goal that the learner must reach.
     pub goal: Goal,
-    /// The deadline, in microseconds of virtual time since the start of the run.
+    /// The deadline, in microseconds of virtual time since the start of the run. In a run by hand, each move takes
+    /// 10 ms, so this limits the moves.
     pub until_us: u64,
     /// The maximum number of actions. Client requests are not counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]

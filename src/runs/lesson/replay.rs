@@ -3,7 +3,7 @@
 //! Every task starts from the run as the exercise describes it, whatever the student did in other tasks.
 
 use raftarium_input::plain::counted;
-use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::scenario::{MOVE_US, ScenarioError};
 use raftarium_sim::{Intervention, Moment, Recording, ReplayError, SeekRequest, SeekTo, Timeline};
 use raftarium_text::seconds;
 
@@ -235,7 +235,7 @@ impl Replayer {
         }
         result.done = run.interventions[shared..].to_vec();
         let first = result.done.first();
-        if first.is_some_and(|action| action.at_us < begins_us) {
+        if first.is_some_and(|action| action.before(&run.scenario).at_us < begins_us) {
             return Err("an action was taken before the task began".into());
         }
 
@@ -253,8 +253,8 @@ impl Replayer {
             return Err(divergence_message(from_us));
         }
         let done = &result.done;
-        let counted = counted_actions(done, end.events, &mut timeline);
-        let actions = check_actions(&self.exercise.steps[result.step], task, &counted)?;
+        let counting = counted_actions(done, end.events, &mut timeline);
+        let actions = check_actions(&self.exercise.steps[result.step], task, &counting)?;
         if let Some(Moment { at_us, .. }) = reached {
             result.by_itself = done.first().is_none_or(|it| it.after_events >= end.events);
             return Ok(Solved { at_us, actions });
@@ -262,6 +262,10 @@ impl Replayer {
         let mut cases = task.not_yet.iter().zip(&goals[1..]);
         let case = cases.find(|(_, goal)| goal.holds);
         let why = case.map_or_else(String::new, |(case, _)| format!(": {}", case.say));
+        if timeline.world().scenario().by_hand {
+            let moves = counted(task.until_us.saturating_sub(begins_us) / MOVE_US, "move");
+            return Err(format!("the goal was not reached within {moves}{why}"));
+        }
         let until = seconds(task.until_us);
         let until = until
             .trim_end_matches([' ', 's', '0'])

@@ -8,6 +8,7 @@ use raftarium_raft::{
 use super::happening::{MessageSummary, Outcome};
 use crate::network::packet::{Body, Packet};
 use crate::scenario::action::MessageId;
+use crate::server::output::Stepped;
 use crate::view::{Endpoint, MessageKind, RoleKind};
 
 impl MessageSummary {
@@ -38,6 +39,34 @@ impl MessageSummary {
             duplicate: false,
         }
     }
+}
+
+impl Outcome {
+    /// Returns the way in which a replica's step has handled a message.
+    pub(crate) fn of(summary: &MessageSummary, stepped: &Stepped<'_>) -> Self {
+        let effects = &stepped.pending.effects;
+        let before = stepped.before;
+        let does = has_effect(stepped);
+        if let Some(refusal) = effects.refused {
+            Self::Refused(refusal)
+        } else if let Some(outcome) = effects.decisions.iter().find_map(older_term) {
+            outcome
+        } else if !does && summary.term == before.term && !listens(before.role, summary.kind) {
+            Self::NotAsked { role: before.role }
+        } else if does || says_something(summary.kind) {
+            Self::Taken
+        } else {
+            Self::NothingNew
+        }
+    }
+}
+
+/// True if a step changes its replica, has any output, or makes a noteworthy decision.
+pub(super) fn has_effect(stepped: &Stepped<'_>) -> bool {
+    let pending = stepped.pending;
+    stepped.before != stepped.after
+        || !pending.is_empty()
+        || pending.effects.decisions.iter().any(is_noteworthy)
 }
 
 /// Returns the last log index that a message refers to, or zero if it refers to none.
@@ -83,7 +112,7 @@ pub(super) fn is_noteworthy(decision: &Decision) -> bool {
 }
 
 /// Returns the outcome of a message that `decision` rejects or ignores for its older term.
-pub(super) fn older_term(decision: &Decision) -> Option<Outcome> {
+fn older_term(decision: &Decision) -> Option<Outcome> {
     let (current, decision) = match *decision {
         Decision::OlderTerm {
             current, decision, ..
@@ -99,7 +128,7 @@ pub(super) fn older_term(decision: &Decision) -> Option<Outcome> {
 }
 
 /// True if a replica in this role handles this kind of message when the message is from its own term.
-pub(super) fn listens(role: RoleKind, kind: MessageKind) -> bool {
+fn listens(role: RoleKind, kind: MessageKind) -> bool {
     match kind {
         MessageKind::VoteGranted | MessageKind::VoteDenied => role == RoleKind::Candidate,
         MessageKind::PreVoteGranted | MessageKind::PreVoteDenied => role == RoleKind::PreCandidate,
@@ -116,7 +145,7 @@ pub(super) fn listens(role: RoleKind, kind: MessageKind) -> bool {
 }
 
 /// True if this kind of message counts as processed even when it has no immediate effect.
-pub(super) fn says_something(kind: MessageKind) -> bool {
+fn says_something(kind: MessageKind) -> bool {
     !matches!(
         kind,
         MessageKind::FetchLog | MessageKind::FetchedEntries | MessageKind::FetchedSnapshot

@@ -8,7 +8,7 @@ use raftarium_raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 
 use super::graph::{Beginning, BeginningReplica, CausalGraph};
 use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
-use super::message::{is_noteworthy, listens, older_term, says_something};
+use super::message::{has_effect, is_noteworthy};
 use crate::client::ClientFact;
 use crate::network::links::LinkEnds;
 use crate::network::packet::Packet;
@@ -168,12 +168,10 @@ impl Tracer {
         };
         let effects = &pending.effects;
         let (before, after) = (stepped.before, stepped.after);
-        let changed = before != after || !pending.is_empty();
-        let decided = effects.decisions.iter().any(is_noteworthy);
         if let Some(received) = self.trigger.filter(|_| stepped.message.is_some()) {
-            self.judge(received, stepped, changed || decided);
+            self.judge(received, stepped);
         }
-        let step = self.begin_step(id, before.role, changed || decided);
+        let step = self.begin_step(id, before.role, has_effect(stepped));
 
         // Record the decisions. The last one becomes the cause of the step's other effects.
         let mut reason = step;
@@ -227,8 +225,7 @@ impl Tracer {
 
     /// Records how the replica handled a received message (processed, refused, outdated and so on). Remembers
     /// accepted votes and acknowledgements, which later become the causes of an election win or a commit.
-    fn judge(&mut self, received: u32, stepped: &Stepped<'_>, does: bool) {
-        let before = stepped.before;
+    fn judge(&mut self, received: u32, stepped: &Stepped<'_>) {
         let Some(What::Received {
             letter: summary,
             outcome,
@@ -236,18 +233,7 @@ impl Tracer {
         else {
             return;
         };
-        let effects = &stepped.pending.effects;
-        *outcome = if let Some(refusal) = effects.refused {
-            Outcome::Refused(refusal)
-        } else if let Some(outcome) = effects.decisions.iter().find_map(older_term) {
-            outcome
-        } else if !does && summary.term == before.term && !listens(before.role, summary.kind) {
-            Outcome::NotAsked { role: before.role }
-        } else if does || says_something(summary.kind) {
-            Outcome::Taken
-        } else {
-            Outcome::NothingNew
-        };
+        *outcome = Outcome::of(summary, stepped);
         let (taken, summary) = (*outcome == Outcome::Taken, *summary);
         let (Endpoint::Replica(from), Endpoint::Replica(to)) = (summary.from, summary.to) else {
             return;
@@ -330,14 +316,7 @@ impl Tracer {
 
     /// Records an action from outside, just before it is performed.
     pub(crate) fn on_action(&mut self, action: &Action) {
-        let about = match action {
-            Action::Deliver { message }
-            | Action::Drop { message }
-            | Action::Duplicate { message }
-            | Action::Hold { message }
-            | Action::Release { message } => self.sent.get(message).copied(),
-            _ => None,
-        };
+        let about = action.message().and_then(|id| self.sent.get(&id).copied());
         self.trigger = self.push(Place::Outside, What::Done(Box::new(action.clone())), about);
         let (replica, what) = match *action {
             Action::Pause { replica } => (replica, What::Paused {}),

@@ -21,6 +21,8 @@ pub(crate) struct Clients {
     all: Vec<Client>,
     load: Load,
     settings: ClientSettings,
+    /// True if only an action ends a timeout or a pause.
+    by_hand: bool,
     /// The read mode for requests that do not specify one.
     reads: ReadMode,
     replicas: u16,
@@ -101,6 +103,7 @@ impl Clients {
             all: Vec::new(),
             load: Load::new(scenario.workload, 0, seed),
             settings: scenario.clients,
+            by_hand: scenario.by_hand,
             reads: scenario.protocol.reads,
             replicas: scenario.total(),
             seed,
@@ -319,7 +322,7 @@ impl Clients {
         };
         out.alarm(
             Alarm::Wake(id),
-            (timeout_us > 0 && !sends_once).then_some(now_us + timeout_us),
+            (timeout_us > 0 && !sends_once && !self.by_hand).then_some(now_us + timeout_us),
         );
     }
 

@@ -7,7 +7,7 @@ use super::actions::check_name;
 use super::{Goal, InSync};
 use crate::property;
 use crate::scenario::action::Target;
-use crate::scenario::{ScenarioError, StoryEvent};
+use crate::scenario::{Scenario, ScenarioError, StoryEvent};
 
 /// The maximum total number of conditions in goals that are set together.
 const CONDITIONS_MAX: usize = 256;
@@ -20,6 +20,7 @@ type Valid = Result<(), ScenarioError>;
 pub struct Check {
     /// The number of replicas in the world that the goals are for.
     replicas: u16,
+    by_hand: bool,
     /// The number of further conditions that are allowed.
     left: usize,
 }
@@ -29,10 +30,11 @@ fn fault(path: &str, fault: impl Into<String>) -> Valid {
 }
 
 impl Check {
-    /// Creates a validator for a world with this many replicas.
-    pub fn new(replicas: u16) -> Self {
+    /// Creates a validator for a world of this scenario.
+    pub fn new(scenario: &Scenario) -> Self {
         Self {
-            replicas,
+            replicas: scenario.total(),
+            by_hand: scenario.by_hand,
             left: CONDITIONS_MAX,
         }
     }
@@ -60,6 +62,9 @@ impl Check {
         self.left -= 1;
         one_thing(goal)?;
         self.values(goal)?;
+        if self.by_hand && goal.hold.is_some() {
+            return fault("hold", "no time passes between the moves of a run by hand");
+        }
         for (name, parts) in [("all", &goal.all), ("any", &goal.any), ("then", &goal.then)] {
             let Some(parts) = parts else { continue };
             if parts.is_empty() {

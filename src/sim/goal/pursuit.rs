@@ -39,7 +39,7 @@ impl World {
     /// Returns the first error found in a goal, with its path, such as `[0].then[1].replica`. The world is
     /// then unchanged.
     pub fn pursue(&mut self, goals: Vec<Goal>, from_us: u64) -> Result<(), ScenarioError> {
-        let mut check = Check::new(self.scenario().total());
+        let mut check = Check::new(self.scenario());
         let mut writes = Vec::new();
         for (number, goal) in goals.iter().enumerate() {
             let faulty = |error: ScenarioError| error.within(format_args!("[{number}]"));

@@ -65,6 +65,8 @@ pub(super) struct Network {
     /// The approximate total size of the messages in flight, in bytes.
     bytes: usize,
     sent: SentCounts,
+    /// True if each message waits until an action delivers or drops it.
+    by_hand: bool,
 }
 
 /// The numbers of messages that have ever been sent.
@@ -84,12 +86,13 @@ impl SentCounts {
 }
 
 impl Network {
-    pub(super) fn new(links: Links) -> Self {
+    pub(super) fn new(links: Links, by_hand: bool) -> Self {
         Self {
             links,
             packets: Flight::default(),
             bytes: 0,
             sent: SentCounts::default(),
+            by_hand,
         }
     }
 
@@ -145,6 +148,21 @@ impl Network {
         journey: &Journey,
         moment: &mut Moment,
     ) -> MessageId {
+        if self.by_hand {
+            let id = self.next_id(from, to);
+            let packet = Packet {
+                id,
+                from,
+                to,
+                body,
+                sent_us: moment.now_us,
+                arrive_us: moment.now_us,
+                fate: Fate::Arrives,
+                whereabouts: Whereabouts::Waiting,
+                duplicate: journey.duplicate,
+            };
+            return self.add(packet, moment);
+        }
         let latency = self.links.quality_of(from, to).latency;
         let crowded = self.in_flight() >= MESSAGES_MAX || self.bytes >= MESSAGES_BYTES_MAX;
         let held_us = self.links.take_hold(from, to);
@@ -189,7 +207,24 @@ impl Network {
             whereabouts: Whereabouts::Travelling(moment.schedule.add(due_us, event)),
             duplicate: journey.duplicate,
         };
-        for number in [id.0, number_of(from), number_of(to), arrive_us, due_us] {
+        self.add(packet, moment)
+    }
+
+    fn add(&mut self, packet: Packet, moment: &mut Moment) -> MessageId {
+        let Packet {
+            id,
+            from,
+            to,
+            arrive_us,
+            ..
+        } = packet;
+        for number in [
+            id.0,
+            number_of(from),
+            number_of(to),
+            arrive_us,
+            packet.due_us(),
+        ] {
             moment.digest.add(number);
         }
         self.bytes += packet.body.weight();

@@ -42,6 +42,8 @@ pub(crate) enum Fate {
 pub(crate) enum Whereabouts {
     /// The packet is in flight, and its arrival or loss is scheduled.
     Travelling(Appointment),
+    /// The packet of a run by hand waits until an action delivers or drops it.
+    Waiting,
     /// The packet is held by an explicit action.
     Held { since_us: u64 },
     /// The packet waits at the end of a clogged link.
@@ -167,10 +169,10 @@ impl Packet {
         }
     }
 
-    /// Returns the time at which the packet stopped moving, or `None` if it is travelling.
+    /// Returns the time at which the packet stopped moving, or `None` if it is travelling or has never moved.
     pub(crate) fn held_us(&self) -> Option<u64> {
         match self.whereabouts {
-            Whereabouts::Travelling(_) => None,
+            Whereabouts::Travelling(_) | Whereabouts::Waiting => None,
             Whereabouts::Held { since_us }
             | Whereabouts::Clogged { since_us }
             | Whereabouts::AtTheDoor { since_us } => Some(since_us),
@@ -178,9 +180,13 @@ impl Packet {
     }
 
     /// Returns the fraction of its journey that the packet has completed, in parts per million. A held packet
-    /// does not advance.
+    /// does not advance, and one in a run by hand waits half-way.
     pub(crate) fn way_ppm(&self, now_us: u64) -> u32 {
         const WHOLE: u64 = 1_000_000;
+        const HALF: u32 = 500_000;
+        if self.whereabouts == Whereabouts::Waiting {
+            return HALF;
+        }
         let then_us = self.held_us().unwrap_or(now_us);
         let travelled_us = then_us.saturating_sub(self.sent_us);
         let way_us = self.arrive_us.saturating_sub(self.sent_us).max(1);

@@ -21,7 +21,7 @@ struct Bench {
 impl Bench {
     fn new(quality: LinkQuality) -> Self {
         Self {
-            network: Network::new(Links::new(1, 2, quality, quality, &[])),
+            network: Network::new(Links::new(1, 2, quality, quality, &[]), false),
             schedule: Schedule::default(),
             digest: Digest::new(1),
             now_us: 0,

@@ -318,7 +318,7 @@ impl Bucket {
             TraceEvent::SnapshotTaken { .. } | TraceEvent::SnapshotInstalled { .. } => {
                 &mut self.snapshots
             }
-            TraceEvent::Done { action } => {
+            TraceEvent::Done { action, .. } => {
                 self.faults += u32::from(is_fault(action));
                 match action {
                     Action::Crash { .. } => &mut self.crashes,
@@ -404,7 +404,9 @@ struct Kind {
 
 fn kind(notice: &Notice) -> Kind {
     let action = match &notice.what {
-        TraceEvent::Done { action } | TraceEvent::Skipped { action } => Some(discriminant(action)),
+        TraceEvent::Done { action, .. } | TraceEvent::Skipped { action } => {
+            Some(discriminant(action))
+        }
         _ => None,
     };
     Kind {
@@ -433,7 +435,7 @@ fn matters(notice: &Notice) -> bool {
             client, new_client, ..
         } => *client == PERSON || *new_client,
         TraceEvent::MessageLost { cause, .. } => *cause == LossCause::Hand,
-        TraceEvent::Done { action } => !matches!(
+        TraceEvent::Done { action, .. } => !matches!(
             action,
             Action::Tick { .. }
                 | Action::Deliver { .. }
@@ -461,7 +463,7 @@ pub(super) fn includes(notice: &Notice, before: &Notice) -> bool {
 /// Returns the approximate size of a notice, in bytes.
 fn weight(notice: &Notice) -> usize {
     let said = match &notice.what {
-        TraceEvent::Done { action } | TraceEvent::Skipped { action } => said(action),
+        TraceEvent::Done { action, .. } | TraceEvent::Skipped { action } => said(action),
         TraceEvent::GaveUp { operation, .. } => operation.weight(),
         // The parts of `text` take about twice as much as its English.
         TraceEvent::Stuck { why, .. } => 3 * why.len(),

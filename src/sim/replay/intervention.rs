@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::error::{ReplayError, ReplayFault};
+use super::moment::Moment;
+use crate::scenario::Scenario;
 use crate::scenario::action::Action;
 use crate::world::World;
 
@@ -51,9 +53,17 @@ impl Intervention {
     pub(super) fn now(world: &World, action: Action) -> Self {
         Self {
             after_events: world.events(),
-            at_us: world.now_us(),
+            at_us: world.action_us(),
             action,
             same_press: false,
+        }
+    }
+
+    /// Returns the moment just before the action, in a run of this scenario.
+    pub fn before(&self, scenario: &Scenario) -> Moment {
+        Moment {
+            events: self.after_events,
+            at_us: self.at_us.saturating_sub(scenario.move_us()),
         }
     }
 
@@ -65,7 +75,7 @@ impl Intervention {
             return Err(ReplayFault::OutOfOrder);
         }
         world.advance(at_us);
-        let now_us = world.now_us();
+        let now_us = world.action_us();
         if now_us != at_us {
             return Err(ReplayFault::OutOfTime {
                 after_events,

@@ -70,7 +70,7 @@ impl MarkKind {
                 Some(Self::Election)
             }
             TraceEvent::Committed { .. } => Some(Self::Commit),
-            TraceEvent::Done { action } if is_fault(action) => Some(Self::Fault),
+            TraceEvent::Done { action, .. } if is_fault(action) => Some(Self::Fault),
             TraceEvent::Violated { .. } | TraceEvent::StaleRead { .. } => Some(Self::Violation),
             _ => None,
         }
@@ -86,6 +86,7 @@ pub(super) fn is_fault(action: &Action) -> bool {
             | Action::Persist { .. }
             | Action::Wake { .. }
             | Action::Offer {}
+            | Action::Heartbeat { .. }
             | Action::Request { .. }
             | Action::ChangeMembership { .. }
             | Action::TransferLeadership { .. }
@@ -107,7 +108,7 @@ pub(super) fn is_about(notice: &Notice, id: ReplicaId) -> bool {
         | TraceEvent::LeaderElected { replica, .. }
         | TraceEvent::Committed { replica, .. }
         | TraceEvent::StaleRead { replica, .. } => *replica == id,
-        TraceEvent::Done { action } => action.names(id),
+        TraceEvent::Done { action, .. } => action.names(id),
         // A broken property concerns every replica.
         TraceEvent::Violated { .. } => true,
         _ => false,

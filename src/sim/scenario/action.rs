@@ -36,7 +36,7 @@ pub enum Action {
         replica: ReplicaId,
     },
     /// A message arrives. If the user performs this action, the message arrives at once, even over a cut link
-    /// or if it was about to be lost.
+    /// or if it was about to be lost. In a run by hand, its receiver must be running.
     Deliver {
         /// Which message.
         message: MessageId,
@@ -51,7 +51,8 @@ pub enum Action {
         /// Which replica.
         replica: ReplicaId,
     },
-    /// A client's timer expires: its request has timed out, or its pause before a retry is over.
+    /// A client's timer expires: its request has timed out, or its pause before a retry is over. The user can
+    /// perform this action only in a run by hand.
     Wake {
         /// Which client.
         client: ClientId,
@@ -121,6 +122,11 @@ pub enum Action {
         /// Which replica.
         replica: Target,
     },
+    /// A running leader's clock runs for one heartbeat interval at once, so it sends a heartbeat to each follower.
+    Heartbeat {
+        /// Which replica.
+        replica: Target,
+    },
     /// The clock of a running replica jumps ahead: its timers see this many ticks pass at once, and overdue
     /// timers fire on the next tick. No bound on clock drift covers a jump, so a lease may fail (thesis
     /// §6.4.1).
@@ -176,6 +182,8 @@ pub enum Action {
         /// Which message.
         message: MessageId,
     },
+    /// All messages in the network are lost.
+    DropAll {},
     /// A message is held in the network until it is released, delivered or dropped.
     Hold {
         /// Which message.
@@ -277,6 +285,7 @@ pub enum Action {
         to: Option<Target>,
         /// If true, a further client sends this put once, and it arrives at `to` at once. That client is the
         /// first idle one outside the workload, or else a new one. It has no timeout, and gives up at a redirect.
+        /// In a run by hand, the put waits like any message.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         new_client: bool,
     },
@@ -384,6 +393,18 @@ pub enum Action {
 }
 
 impl Action {
+    /// Returns the message that the action names, if any.
+    pub fn message(&self) -> Option<MessageId> {
+        match *self {
+            Self::Deliver { message }
+            | Self::Drop { message }
+            | Self::Duplicate { message }
+            | Self::Hold { message }
+            | Self::Release { message } => Some(message),
+            _ => None,
+        }
+    }
+
     /// Returns an action that crashes a replica and loses its whole disk write in progress.
     pub fn crash(replica: impl Into<Target>) -> Self {
         Self::Crash {

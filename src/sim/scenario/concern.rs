@@ -13,7 +13,7 @@ use super::action::{Action, Target};
 pub(crate) enum Concern {
     /// The schedule: the action becomes due as time passes.
     Time,
-    /// One message in flight.
+    /// Messages in flight.
     Message,
     /// The server that is named, or else all servers.
     Servers,
@@ -96,6 +96,8 @@ kinds! {
     46: BreakRule, "break_rule", Everyone;
     47: MendRule, "mend_rule", Everyone;
     48: SetStoppedBy, "set_stopped_by", Checkers;
+    49: Heartbeat, "heartbeat", Servers;
+    50: DropAll, "drop_all", Message;
 }
 
 /// A field of an action that names a replica.
@@ -139,6 +141,7 @@ impl Action {
             | Self::Pause { replica }
             | Self::Resume { replica }
             | Self::TimeOut { replica }
+            | Self::Heartbeat { replica }
             | Self::TakeSnapshot { replica }
             | Self::Isolate { replica }
             | Self::Rejoin { replica }

@@ -27,10 +27,12 @@ macro_rules! scenario_file {
 
         impl From<ScenarioFile> for Scenario {
             fn from(file: ScenarioFile) -> Self {
-                Self {
+                let mut scenario = Self {
                     $($field: file.$field,)*
                     candidates_catch_up: file.candidates_catch_up.unwrap_or(false),
-                }
+                };
+                scenario.time_opening_moves();
+                scenario
             }
         }
     };
@@ -45,6 +47,7 @@ scenario_file! {
     stopped_by: Option<Vec<String>>,
     replicas: u16,
     spares: u16,
+    by_hand: bool,
     timing: Timing,
     clocks: Vec<Clock>,
     network: LinkQuality,

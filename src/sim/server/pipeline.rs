@@ -233,7 +233,7 @@ impl Server {
         }
         // Redirect the waiting clients only now, because applying the entries above may have answered some of
         // them.
-        if deposed || !self.scenario.clients.has_timeout() {
+        if deposed || !self.scenario.clients_time_out() {
             self.disown(pending.term, out);
         }
         if restore.is_some() || !pending.effects.committed.is_empty() {

@@ -139,11 +139,12 @@ impl Server {
     // --- waiting for a leader ---
 
     /// Holds a request until a leader is known, for at most `request_wait_us`, and returns `None`. If that
-    /// setting is zero, returns a redirect for the client instead.
+    /// setting is zero or the run is by hand, returns a redirect for the client instead.
     pub(super) fn let_wait(&mut self, request: Request, now_us: u64) -> Option<Reply> {
         let (id, wait_us) = (self.id, self.protocol.request_wait_us);
+        let redirects_at_once = wait_us == 0 || self.scenario.by_hand;
         let volatile = self.running_mut()?;
-        if wait_us == 0 {
+        if redirects_at_once {
             let leader = volatile.replica.leader().filter(|&leader| leader != id);
             return Some(Reply::to(&request.command, ReplyKind::Redirect { leader }));
         }
@@ -242,7 +243,7 @@ impl Server {
         let leader = volatile.replica.leader().filter(|&leader| leader != id);
         let mut replies = Vec::new();
         volatile.owed.retain(|&client, owed| {
-            let disowned = if self.scenario.clients.has_timeout() {
+            let disowned = if self.scenario.clients_time_out() {
                 owed.position.term < term || !leads
             } else {
                 owed.position.index <= volatile.last_applied

@@ -10,68 +10,72 @@ use crate::scenario::action::MessageId;
 
 /// Defines the `MessageKind` enum, and a list of all kinds in numeric order.
 macro_rules! message_kinds {
-    ($($(#[$doc:meta])* $kind:ident = $number:literal,)*) => {
+    ($($(#[$doc:meta])* $kind:ident = $number:literal, $name:literal;)*) => {
         /// The kind of a message.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        #[serde(rename_all = "snake_case")]
         #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
         #[repr(u8)]
         pub enum MessageKind {
-            $($(#[$doc])* $kind = $number,)*
+            $($(#[$doc])* #[serde(rename = $name)] $kind = $number,)*
         }
 
         impl MessageKind {
             /// All kinds, in the order of their numbers.
             pub const ALL: [Self; [$($number),*].len()] = [$(Self::$kind),*];
+
+            /// Returns the kind's name in files.
+            pub fn name(self) -> &'static str {
+                match self { $(Self::$kind => $name,)* }
+            }
         }
     };
 }
 
 message_kinds! {
     /// A candidate asks for a vote.
-    RequestVote = 0,
+    RequestVote = 0, "request_vote";
     /// The vote is granted.
-    VoteGranted = 1,
+    VoteGranted = 1, "vote_granted";
     /// The vote is denied.
-    VoteDenied = 2,
+    VoteDenied = 2, "vote_denied";
     /// An `AppendEntries` without entries.
-    Heartbeat = 3,
+    Heartbeat = 3, "heartbeat";
     /// An `AppendEntries` with entries.
-    AppendEntries = 4,
+    AppendEntries = 4, "append_entries";
     /// A follower accepts an `AppendEntries`, because its log matches the leader's.
-    AppendAccepted = 5,
+    AppendAccepted = 5, "append_accepted";
     /// A follower rejects an `AppendEntries`, because its log does not match or the sender's term is
     /// outdated.
-    AppendRejected = 6,
+    AppendRejected = 6, "append_rejected";
     /// A client sends a request to a replica.
-    ClientRequest = 7,
+    ClientRequest = 7, "client_request";
     /// A replica answers a client.
-    ClientAnswer = 8,
+    ClientAnswer = 8, "client_answer";
     /// A replica declines a client's request: it redirects the client to another replica, or replies that it
     /// is too busy.
-    ClientRedirect = 9,
+    ClientRedirect = 9, "client_redirect";
     /// A pre-candidate asks whether it would get a vote.
-    RequestPreVote = 10,
+    RequestPreVote = 10, "request_pre_vote";
     /// A replica tells a pre-candidate that it would vote for it.
-    PreVoteGranted = 11,
+    PreVoteGranted = 11, "pre_vote_granted";
     /// A replica tells a pre-candidate that it would not vote for it.
-    PreVoteDenied = 12,
+    PreVoteDenied = 12, "pre_vote_denied";
     /// A chunk of a snapshot.
-    InstallSnapshot = 13,
+    InstallSnapshot = 13, "install_snapshot";
     /// A follower acknowledges a part of a snapshot.
-    SnapshotReceived = 14,
+    SnapshotReceived = 14, "snapshot_received";
     /// A follower asks for a read index.
-    ReadIndex = 15,
+    ReadIndex = 15, "read_index";
     /// The leader answers a follower's request for a read index.
-    ReadIndexAnswer = 16,
+    ReadIndexAnswer = 16, "read_index_answer";
     /// The leader tells its successor to start an election at once.
-    TimeoutNow = 17,
+    TimeoutNow = 17, "timeout_now";
     /// A candidate that was denied a vote requests the entries that its log lacks.
-    FetchLog = 18,
+    FetchLog = 18, "fetch_log";
     /// The replica that denied a vote sends its entries to the candidate.
-    FetchedEntries = 19,
+    FetchedEntries = 19, "fetched_entries";
     /// The replica that denied a vote sends a chunk of its snapshot to the candidate.
-    FetchedSnapshot = 20,
+    FetchedSnapshot = 20, "fetched_snapshot";
 }
 
 /// A summary of a message in flight, with the data needed to draw a frame.
@@ -93,7 +97,8 @@ pub struct MessageView {
     /// The time at which the message was sent, in microseconds of virtual time, plus any time for which it
     /// was held. With this adjustment, its position on the link can be computed from the times alone.
     pub sent_us: u64,
-    /// The time at which the message arrives, or would arrive if it were not lost.
+    /// The time at which the message arrives, or would arrive if it were not lost. In a run by hand, no arrival is
+    /// planned, and this equals `sent_us`.
     pub arrive_us: u64,
     /// The time at which the message will be lost, or `None` if it is expected to arrive.
     pub lost_us: Option<u64>,

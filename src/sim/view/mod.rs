@@ -36,6 +36,10 @@ pub struct View {
     pub now_us: u64,
     /// The number of events so far, counting both scheduled events and external actions.
     pub events: u64,
+    /// True if [nothing happens by itself](crate::scenario::Scenario::by_hand).
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(target_family = "wasm", tsify(optional))]
+    pub by_hand: bool,
     /// The running leader of the highest term.
     pub leader: Option<ReplicaId>,
     /// All replicas, in the order of their numbers.
@@ -126,7 +130,7 @@ pub struct ReplicaView {
     /// The number of requests that wait at this replica for a leader to become known.
     pub waiting_requests: u32,
     /// The replica's election timer, or its heartbeat timer if it is leader. `None` if the replica is paused
-    /// or crashed.
+    /// or crashed, and in a run by hand.
     pub timer: Option<TimerView>,
     /// The speed of the replica's clock, in parts per million: 1,000,000 is an accurate clock.
     pub clock_rate_ppm: u32,

@@ -191,12 +191,13 @@ impl Watchdog {
             | Action::Unclog { .. }
             | Action::SetNetwork { .. }
             | Action::SetLink { .. } => self.next_us = 0,
-            Action::TimeOut { .. } | Action::Tick { .. } | Action::TransferLeadership { .. } => {
+            Action::TimeOut { .. } | Action::Heartbeat { .. } | Action::Tick { .. } | Action::TransferLeadership { .. } => {
                 self.election = Wait::default();
             }
             Action::SetClientNetwork { .. } => self.requests.clear(),
             Action::Deliver { .. }
             | Action::Drop { .. }
+            | Action::DropAll {}
             | Action::Duplicate { .. }
             | Action::Hold { .. }
             | Action::HoldNext { .. }

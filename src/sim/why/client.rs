@@ -40,7 +40,12 @@ fn of_client(world: &World, client: &Client) -> Explanation {
             Some(leader) => sentence!(client_believes, leader),
             None => sentence!(client_no_leader),
         };
-        return Explanation::new(sentence!(client_waits, client = id.0, sequence))
+        let waits = if world.scenario.by_hand {
+            sentence!(client_waits_by_hand, client = id.0, sequence)
+        } else {
+            sentence!(client_waits, client = id.0, sequence)
+        };
+        return Explanation::new(waits)
             .then(hint)
             .by("§8")
             .needs([match world.leader() {
@@ -85,6 +90,8 @@ fn at_server(world: &World, server: &Server, client: ClientId, request: &Request
     let unless_once = |retry| {
         if request.is_sent_once {
             sentence!(never_retries)
+        } else if world.scenario.by_hand {
+            sentence!(retries_by_hand)
         } else {
             retry
         }

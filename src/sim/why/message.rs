@@ -10,7 +10,7 @@ use super::words::{Hindrance, caveat, entry, role_name};
 use super::{Explanation, vote};
 use crate::causality::Trail;
 use crate::client::Client;
-use crate::network::packet::{Body, Fate, Packet};
+use crate::network::packet::{Body, Fate, Packet, Whereabouts};
 use crate::scenario::action::MessageId;
 use crate::server::{Server, Volatile};
 use crate::text::seconds;
@@ -54,6 +54,9 @@ fn doomed(packet: &Packet) -> Option<(Text, Option<String>)> {
 /// Returns a sentence that says when a message is due, or why it will not arrive on time. The clause `on_way` says
 /// which message is in flight.
 pub(super) fn arrival(on_way: &Text, packet: &Packet) -> Text {
+    if packet.whereabouts == Whereabouts::Waiting {
+        return sentence!(on_way_waits, on_way);
+    }
     match (doomed(packet), packet.held_us()) {
         (Some((cause, Some(at))), _) => sentence!(on_way_lost_at, on_way, at, cause),
         (Some((cause, None)), _) => sentence!(on_way_lost, on_way, cause),
@@ -64,6 +67,13 @@ pub(super) fn arrival(on_way: &Text, packet: &Packet) -> Text {
 
 fn to_replica(world: &World, packet: &Packet, server: &Server) -> Explanation {
     let to = server.id();
+    if world.scenario.by_hand && !server.is_running() {
+        let needs = match server.status() {
+            Status::Paused => sentence!(must_resume, id = to),
+            _ => sentence!(must_restart, id = to),
+        };
+        return Explanation::new(sentence!(waits_for_receiver, to)).needs([needs]);
+    }
     let lost = |cause: Text, repair: Text| {
         let needs = match packet.held_us() {
             Some(_) => sentence!(only_if_first, repair),

@@ -132,6 +132,9 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
                 Some(now) => now.then(sentence!(it_started, at)),
                 None => Explanation::new(sentence!(started, replica, term, at)).by("§5.2"),
             };
+            if world.scenario.by_hand {
+                return why.from(Trail::Event(notice.event));
+            }
             let lost = unheard(world, replica, notice.at_us, timeline.recent(0));
             let cause = lost.or_else(|| slow_leader(world, replica, notice.at_us));
             why.then(cause.unwrap_or_default())

@@ -178,7 +178,11 @@ fn campaigns(
     } else {
         ticks(left)
     };
-    needs.push(sentence!(runs_out_again, wait));
+    needs.push(if world.scenario.by_hand {
+        sentence!(time_out_again)
+    } else {
+        sentence!(runs_out_again, wait)
+    });
     Explanation::new(answer.then(tally.majority()))
         .by(rule)
         .needs(needs)
@@ -207,6 +211,7 @@ fn follows(world: &World, server: &Server, volatile: &Volatile) -> Explanation {
     });
     let (answer, rule, needs) = match decision {
         _ if !may_start_election(replica) => (sentence!(not_a_voter), "§6", sentence!(needs_vote)),
+        _ if world.scenario.by_hand => (sentence!(timer_stands), "§5.2", sentence!(time_out)),
         ElectionDecision::Waiting { elapsed, timeout }
             if is_far_off(server, timeout.saturating_sub(elapsed)) =>
         {

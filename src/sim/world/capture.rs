@@ -29,6 +29,7 @@ impl World {
         View {
             now_us: self.now_us,
             events: self.events,
+            by_hand: self.scenario.by_hand,
             leader: self.leader(),
             replicas: (self.servers.iter())
                 .map(|server| replica_view(self, server))

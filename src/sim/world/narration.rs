@@ -233,7 +233,7 @@ pub(crate) fn is_about(what: &TraceEvent, id: ReplicaId) -> bool {
             let id = Endpoint::Replica(id);
             *from == id || *to == id
         }
-        TraceEvent::Done { action } | TraceEvent::Skipped { action } => action.names(id),
+        TraceEvent::Done { action, .. } | TraceEvent::Skipped { action } => action.names(id),
         TraceEvent::SessionRenewed { .. }
         | TraceEvent::GaveUp { .. }
         | TraceEvent::Stuck { .. }

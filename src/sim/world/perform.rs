@@ -17,9 +17,11 @@ impl World {
     /// Dispatches a [resolved](super::resolve) action to the part of the world that it affects.
     pub(super) fn dispatch(&mut self, action: &Action) {
         match action.concern() {
-            // `Concern::Time` here can only be a clock tick, because no other action of that group may be
-            // requested externally.
-            Concern::Time | Concern::Servers => self.act_on_servers(action),
+            Concern::Time => match *action {
+                Action::Wake { client } => self.step_clients(ClientInput::Wake(client)),
+                _ => self.act_on_servers(action),
+            },
+            Concern::Servers => self.act_on_servers(action),
             Concern::Leader => {
                 if let Some(leader) = self.leader() {
                     self.step_server(leader, ServerInput::Act(action));
@@ -66,6 +68,7 @@ impl World {
             new_client: true,
             ..
         } = *action
+            && !self.scenario.by_hand
         {
             // Puts that travelled would reach the log in a random order.
             let packets = self.network.packets();
@@ -106,6 +109,12 @@ impl World {
         match *action {
             Action::Deliver { message } => self.hand_over(message),
             Action::Drop { message } => self.lose(message, LossCause::Hand),
+            Action::DropAll {} => {
+                let messages: Vec<_> = self.network.packets().map(|packet| packet.id).collect();
+                for message in messages {
+                    self.lose(message, LossCause::Hand);
+                }
+            }
             Action::Duplicate { message } => self.duplicate(message),
             Action::Hold { message } => {
                 self.with_network(|network, moment| network.hold(message, moment));

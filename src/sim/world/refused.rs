@@ -7,7 +7,7 @@ use raftarium_sentence::{Text, ToText, display_in_english, sentence};
 use crate::client::QUEUE_MAX;
 use crate::property::violation::Violation;
 use crate::scenario::action::{MessageId, Target};
-use crate::scenario::{NeedsNoOp, ScenarioError};
+use crate::scenario::{NeedsNoOp, NotByHand, ScenarioError};
 use crate::view::Status;
 
 include!(concat!(env!("OUT_DIR"), "/refused.rs"));
@@ -59,6 +59,10 @@ pub enum Refused {
     NobodyFits(Target),
     /// The action is a request to the leader, and no running replica leads.
     NoLeader,
+    /// The replica does not consider itself leader.
+    NotLeading(ReplicaId),
+    /// The network is empty.
+    NoMessages,
     /// The message has arrived, or was lost, or has never been sent.
     NoSuchMessage(MessageId),
     /// The message is already stopped: it is held explicitly, or waits in a clogged link or at a paused
@@ -72,6 +76,8 @@ pub enum Refused {
     QueueFull(ClientId),
     /// The world has the maximum number of clients, and none outside the workload is idle.
     NoFurtherClient,
+    /// The client has no request that could time out.
+    NotWaiting(ClientId),
     /// The client is already disconnected.
     Away(ClientId),
     /// The client is not disconnected.
@@ -84,6 +90,8 @@ pub enum Refused {
     NoSnapshot(CompactDecision),
     /// The action needs a leader's no-op, which the run's rules omit.
     NeedsNoOp(NeedsNoOp),
+    /// The action needs a feature that a run by hand does not have.
+    NotByHand(NotByHand),
     /// The action is of a kind that only the simulator schedules, such as a finished disk write, and it is
     /// not the next scheduled event.
     NotDue,
@@ -119,6 +127,10 @@ impl Refused {
             Self::NoTransfer(decision) => sentence!(no_handover, reason = decision.text()),
             Self::NoSnapshot(decision) => sentence!(no_snapshot, reason = decision.text()),
             Self::NeedsNoOp(feature) => feature.text(),
+            Self::NotByHand(feature) => feature.text(),
+            Self::NotLeading(replica) => sentence!(not_leading, replica),
+            Self::NotWaiting(ClientId(id)) => sentence!(not_waiting, id),
+            Self::NoMessages => sentence!(no_messages),
             Self::NotDue => sentence!(not_due),
         }
     }

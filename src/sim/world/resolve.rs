@@ -14,7 +14,7 @@ use crate::client::{Client, QUEUE_MAX};
 use crate::network::packet::Whereabouts;
 use crate::scenario::action::{Action, MessageId, Target};
 use crate::scenario::concern::Named;
-use crate::scenario::{WORKING_CLIENTS_MAX, clocks_together};
+use crate::scenario::{NotByHand, WORKING_CLIENTS_MAX, clocks_together};
 use crate::server::{Server, TermLeader, target_membership};
 use crate::view::{Endpoint, RoleKind, Status};
 
@@ -27,6 +27,11 @@ pub(super) fn resolve(
 ) -> Result<Action, Refused> {
     if let Some(feature) = world.scenario.rules.refusal(&action) {
         return Err(Refused::NeedsNoOp(feature));
+    }
+    if world.scenario.by_hand
+        && let Some(feature) = NotByHand::of_action(&action)
+    {
+        return Err(Refused::NotByHand(feature));
     }
     match &mut action {
         Action::Request {
@@ -51,6 +56,8 @@ pub(super) fn resolve(
             must_change(world, &target_membership(voters, learners))?;
         }
         Action::TransferLeadership { to: None } => must_transfer(world, None)?,
+        Action::Wake { client } if world.scenario.by_hand => must_wait(world, *client)?,
+        Action::DropAll {} if world.network.in_flight() == 0 => return Err(Refused::NoMessages),
         Action::Persist { .. } | Action::Wake { .. } | Action::Offer {} => {
             return Err(Refused::NotDue);
         }
@@ -81,6 +88,7 @@ fn must_fit(world: &World, id: ReplicaId, action: &Action) -> Result<(), Refused
         | Action::TimeOut { .. }
         | Action::JumpClock { .. }
         | Action::StallClock { .. } => is(Status::Running),
+        Action::Heartbeat { .. } => is(Status::Running).and_then(|()| must_lead(world, id)),
         Action::Crash { .. } => must_be(world, id, &[Status::Running, Status::Paused]),
         Action::Resume { .. } => is(Status::Paused),
         Action::Restart { .. } | Action::Corrupt { .. } => {
@@ -112,6 +120,22 @@ fn must_be_away(world: &World, id: ClientId, away: bool) -> Result<(), Refused> 
         (true, false) => Err(Refused::Away(id)),
         (false, true) => Err(Refused::NotAway(id)),
         _ => Ok(()),
+    }
+}
+
+/// Checks that the client is connected, and has a request that could time out.
+fn must_wait(world: &World, id: ClientId) -> Result<(), Refused> {
+    must_be_away(world, id, false)?;
+    match known_client(world, id)?.current() {
+        Some(_) => Ok(()),
+        None => Err(Refused::NotWaiting(id)),
+    }
+}
+
+fn must_lead(world: &World, id: ReplicaId) -> Result<(), Refused> {
+    match world.server(id).role() {
+        RoleKind::Leader => Ok(()),
+        _ => Err(Refused::NotLeading(id)),
     }
 }
 
@@ -243,10 +267,12 @@ fn must_suit(world: &World, message: MessageId, action: &Action) -> Result<(), R
     let packet = world.network.get(message);
     let packet = packet.ok_or(Refused::NoSuchMessage(message))?;
     match (action, packet.whereabouts, packet.to) {
-        // A message queued at a paused replica cannot be delivered until that replica resumes.
-        (Action::Deliver { .. }, Whereabouts::AtTheDoor { .. }, Endpoint::Replica(to)) => {
-            must_be(world, to, &[Status::Running])
-        }
+        // These messages go on waiting until their receiver runs again.
+        (
+            Action::Deliver { .. },
+            Whereabouts::AtTheDoor { .. } | Whereabouts::Waiting,
+            Endpoint::Replica(to),
+        ) => must_be(world, to, &[Status::Running]),
         (Action::Hold { .. }, Whereabouts::Travelling(_), _)
         | (Action::Release { .. }, Whereabouts::Held { .. }, _) => Ok(()),
         (Action::Hold { .. }, ..) => Err(Refused::AlreadyHeld(message)),

@@ -21,7 +21,7 @@ fn is_commit(notice: &Notice) -> bool {
 }
 
 fn is_crash(notice: &Notice) -> bool {
-    let TraceEvent::Done { action } = &notice.what else {
+    let TraceEvent::Done { action, .. } = &notice.what else {
         return false;
     };
     matches!(
@@ -209,7 +209,8 @@ fn an_overview_counts_everything_once() {
                 matches!(
                     it,
                     TraceEvent::Done {
-                        action: Action::Crash { .. }
+                        action: Action::Crash { .. },
+                        ..
                     }
                 )
             };

@@ -199,7 +199,7 @@ fn watch(world: &mut World, recording: &Recording, steps: &mut Vec<PlannedAction
 
 fn done_by(notice: raftarium_sim::notice::Notice) -> Option<Action> {
     match notice.what {
-        TraceEvent::Done { action } => Some(action),
+        TraceEvent::Done { action, .. } => Some(action),
         _ => None,
     }
 }

@@ -125,6 +125,9 @@ impl Script {
                 replicas,
                 latency_us_max,
             } => Self::standard(mishap, replicas, latency_us_max, sides),
+            Situation::Recorded { recording, .. } if recording.scenario.by_hand => {
+                Err(ScenarioError::new("recording", crate::past::NO_FUTURES))
+            }
             Situation::Recorded { recording, for_us } => {
                 Self::recorded(recording.shown_line(), for_us, sides)
             }

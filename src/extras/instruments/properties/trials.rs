@@ -273,6 +273,7 @@ impl Trials {
                     Action::Restart {
                         replica: Target::Replica(id),
                     },
+                ..
             } => self.note(Occasion::Restarted, id, 0),
             TraceEvent::Answered {
                 replica,

@@ -101,6 +101,7 @@ impl Backdrop {
         for notice in notices {
             if let TraceEvent::Done {
                 action: Action::SetNetwork { quality },
+                ..
             } = &notice.what
             {
                 self.is_lossy = loses(quality);

@@ -56,6 +56,8 @@ choice!(Action, "an action" {
     46: BreakRule { 1: flaw },
     47: MendRule { 1: flaw },
     48: SetStoppedBy { 1: stopped_by },
+    49: Heartbeat { 1: replica },
+    50: DropAll {},
 });
 
 names!(UnfinishedWrite, "an outcome of an interrupted disk write" { 0: Lost, 1: Torn, 2: Kept });

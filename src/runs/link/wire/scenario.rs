@@ -34,7 +34,8 @@ record!(Scenario, "a field of the scenario" {
     19: actions,
     20: stopped_by,
     21: candidates_catch_up,
-    22: client_links;
+    22: client_links,
+    23: by_hand;
     rules
 });
 

@@ -4,11 +4,15 @@ use serde::Serialize;
 
 use super::aim::{SeekRequest, SeekTo};
 use super::present::Timeline;
+use crate::causality::MessageSummary;
 use crate::property::violation::Violation;
 use crate::replay::error::TimelineError;
 use crate::replay::moment::Moment;
 use crate::replay::tree::{Branch, BranchId, ROOT};
-use crate::scenario::action::Action;
+use crate::scenario::action::{Action, MessageId};
+
+/// The maximum number of events that are replayed to find a message. They take a fraction of a second.
+const LOOK_UP_EVENTS_MAX: u64 = 300_000;
 
 /// All branches of a timeline, and the displayed moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -96,6 +100,26 @@ impl Timeline {
         }
     }
 
+    /// Returns the message with this ID, if it is in the network of a branch after `events` events. Returns `None`
+    /// too if that moment is far beyond all that the branch has played.
+    ///
+    /// # Errors
+    /// [`TimelineError::NoSuchBranch`].
+    pub fn message_at(
+        &self,
+        branch: BranchId,
+        events: u64,
+        id: MessageId,
+    ) -> Result<Option<MessageSummary>, TimelineError> {
+        self.tree.known(branch)?;
+        let mut playhead = self.playhead(branch, |it| it.events <= events);
+        playhead.run_to(events, &self.tree, &mut { LOOK_UP_EVENTS_MAX });
+        if playhead.world.events() < events {
+            return Ok(None);
+        }
+        Ok(playhead.world.network.get(id).map(MessageSummary::of))
+    }
+
     /// Starts an empty branch just before the displayed branch's intervention with this number, counted from
     /// 0. Returns `None` if there is no such intervention. The display does not change.
     ///
@@ -108,10 +132,7 @@ impl Timeline {
         if self.tree.room() == 0 {
             return Err(TimelineError::TooManyBranches);
         }
-        let left_at = Moment {
-            events: intervention.after_events,
-            at_us: intervention.at_us,
-        };
+        let left_at = intervention.before(self.world().scenario());
         let parent = self.now.line.part_at(left_at.events).branch;
         let branch = Branch::beginning(Some(parent), left_at);
         Ok(Some(self.tree.add(branch)))

@@ -224,6 +224,7 @@ fn a_timed_action_that_can_not_be_done_is_skipped() {
     assert_eq!(seen(&world, R2).status, Status::Crashed);
     let done = TraceEvent::Done {
         action: Action::crash(R2),
+        message: None,
     };
     assert_eq!(notices.last().map(|n| &n.what), Some(&done));
 }

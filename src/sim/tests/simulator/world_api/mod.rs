@@ -2,6 +2,7 @@
 //! time, and crashes, pauses and cuts have exactly their documented effects.
 
 mod broken;
+mod by_hand;
 mod catching_up;
 mod clients;
 mod commands;

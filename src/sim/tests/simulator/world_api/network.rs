@@ -120,6 +120,7 @@ fn each_role_in_a_partition_selects_a_different_replica() {
         let done = world.take_notices().pop().unwrap().what;
         let TraceEvent::Done {
             action: Action::Partition { groups },
+            ..
         } = done
         else {
             panic!("it says what was done");
