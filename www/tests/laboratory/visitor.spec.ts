@@ -157,7 +157,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
       trail,
     ).toEqual([]);
   } else if (lab.view.events === 0 && run?.recorded.length) {
-    expect(line, trail).toBe(textIn(runSummary(run.recorded, run.scenario.timing.tick_us)));
+    expect(line, trail).toBe(textIn(runSummary(run.recorded, run)));
   } else if (notable.length === 0) {
     expect(line, trail).toBe(factText({ kind: "opening" }));
   } else {

@@ -51,6 +51,7 @@ export function laboratory(controller: Controller, options: Options) {
   const plan = { ...options, full, tabbed, steps };
   // Only an element with the button “Explain” can close its panel.
   const panel = hasExplain(options) ? controller.state.panel : "docked";
+  const moves = parts.has("network") && Boolean(controller.state.run?.scenario.by_hand);
   const sided = hasPanel(parts) && hasStage(parts) && panel !== "closed";
   // These tabs are read together with the picture. The others are tools, which need more room.
   const explaining =
@@ -59,9 +60,10 @@ export function laboratory(controller: Controller, options: Options) {
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, explaining, site: isOnTop(options) })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, explaining, moves, site: isOnTop(options) })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
+    ${moves ? html`<raft-network part="network" .controller=${controller}></raft-network>` : nothing}
     ${messageRows(controller, plan)}
     ${controls === "none" ? nothing : timeRow(controller, plan)}
     ${
@@ -185,7 +187,7 @@ function messageRows(controller: Controller, plan: Plan) {
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
-      ${isOnTop(plan) ? html`<raft-faults .controller=${controller}></raft-faults>` : help}
+      ${isOnTop(plan) ? html`<raft-faults .controller=${controller} ?hidden=${controller.state.run?.scenario.by_hand}></raft-faults>` : help}
     </div>
     ${isOnTop(plan) ? nothing : lineRow(controller, plan)}
   </div>`;

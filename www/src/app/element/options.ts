@@ -9,7 +9,16 @@ export const CONTROLS = ["none", "play", "steps", "all"] as const;
 export type Controls = (typeof CONTROLS)[number];
 
 /** The names of the parts that can be shown. `story` is the narration, and `narration` is the list of events. */
-export const PARTS = ["ring", "logs", "stores", "story", "narration", "form", "guide"] as const;
+export const PARTS = [
+  "ring",
+  "logs",
+  "stores",
+  "story",
+  "narration",
+  "form",
+  "network",
+  "guide",
+] as const;
 export type PartName = (typeof PARTS)[number];
 
 /** The parts of the full laboratory, which are all parts except the guide. */
@@ -20,6 +29,7 @@ export const LABORATORY: readonly PartName[] = [
   "story",
   "narration",
   "form",
+  "network",
 ];
 /** The parts that are drawn on the canvas. */
 const STAGE: readonly PartName[] = ["ring", "logs", "stores"];

@@ -1,6 +1,7 @@
 import { css } from "lit";
 import { NARROW, WIDE } from "../../cluster/ui/styles/widths.css.js";
 import { laboratoryLayout } from "./laboratory.css.js";
+import { movesLayout } from "./moves.css.js";
 import { printLayout } from "./print.css.js";
 import { sidesLayout } from "./sides.css.js";
 import { siteLayout } from "./site.css.js";
@@ -215,6 +216,7 @@ export const layout = css`
   ${laboratoryLayout}
   ${sidesLayout}
   ${siteLayout}
+  ${movesLayout}
   ${printLayout}
 
   /* See held-height.ts. */

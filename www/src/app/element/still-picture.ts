@@ -270,7 +270,7 @@ function asOpened(state: State, run: RunningWorld): State {
 
 /** Says what a run is about. A lesson gets only its title, because its actions could answer its questions. */
 function captionOf(run: RunningWorld, isGuided: boolean): string {
-  const { title, timing } = run.scenario;
-  const summary = isGuided ? undefined : runSummary(run.recorded, timing.tick_us);
+  const { title } = run.scenario;
+  const summary = isGuided ? undefined : runSummary(run.recorded, run);
   return summary ?? translated(title);
 }

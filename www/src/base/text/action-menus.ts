@@ -1,5 +1,6 @@
 /** Builds the ordered menu items for the actions on a replica, a link, a message or a client. */
 import words from "../../../../src/text/en/actions.json" with { type: "json" };
+import byHand from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import type { Action, ClientView, LinkView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { InFlight } from "../wasm/in-flight.js";
 import {
@@ -50,6 +51,7 @@ export function replicaActions(
   const it = { replica: id };
   const running = status === "running";
   const crashed = status === "crashed";
+  const isTimed = !view.by_hand;
   const cuts = view.cuts.filter(({ from, to }) => from === id || to === id).length;
   const isolated = cuts >= 2 * (view.replicas.length - 1);
   const jump = say(words.jump_clock_line, { ticks: JUMP_TICKS });
@@ -78,13 +80,24 @@ export function replicaActions(
       running &&
         role !== "leader" &&
         line(words.time_out_line, words.time_out_what, { time_out: it }),
-      running && line(jump, words.jump_clock_what, { jump_clock: { ...it, ticks: JUMP_TICKS } }),
-      running && line(stall, words.stall_clock_what, { stall_clock: { ...it, for_us: STALL_US } }),
+      running &&
+        role === "leader" &&
+        !isTimed &&
+        line(byHand.heartbeat, words.heartbeat_what, { heartbeat: it }),
+      running &&
+        isTimed &&
+        line(jump, words.jump_clock_what, { jump_clock: { ...it, ticks: JUMP_TICKS } }),
+      running &&
+        isTimed &&
+        line(stall, words.stall_clock_what, { stall_clock: { ...it, for_us: STALL_US } }),
     ]),
     ...under(words.group_network, [
-      !isolated && line(words.isolate_line, words.isolate_what, { isolate: it }),
+      !isolated && isTimed && line(words.isolate_line, words.isolate_what, { isolate: it }),
       cuts > 0 && line(words.rejoin_line, words.rejoin_what, { rejoin: it }),
-      selected.includes(id) && selected.length < view.replicas.length && partitionItem(selected),
+      isTimed &&
+        selected.includes(id) &&
+        selected.length < view.replicas.length &&
+        partitionItem(selected),
     ]),
     ...under(words.group_cluster, requestsToLeader(id, view)),
     ...under(words.group_log, [
@@ -125,17 +138,17 @@ function wayActions({ cuts, clogs }: View, there: LinkView, back?: LinkView): Ac
   ]);
 }
 
-export function messageActions({ id: message, held }: InFlight): ActionItem[] {
+export function messageActions({ id: message, held }: InFlight, view: View): ActionItem[] {
   return under(words.group_message, [
     line(words.drop_line, words.drop_what, { drop: { message } }),
     line(words.duplicate_line, words.duplicate_what, { duplicate: { message } }),
     line(words.deliver_line, words.deliver_what, { deliver: { message } }),
-    !held && line(words.hold_line, words.hold_what, { hold: { message } }),
+    !held && !view.by_hand && line(words.hold_line, words.hold_what, { hold: { message } }),
     held && line(words.release_line, words.release_what, { release: { message } }),
   ]);
 }
 
-export function clientActions({ id: client, away }: ClientView, view: View): ActionItem[] {
+export function clientActions({ id: client, away, current }: ClientView, view: View): ActionItem[] {
   const mislead = ({ id }: ReplicaView) => ({
     label: say(words.mislead_line, { replica: replicaName(id) }),
     short: replicaName(id),
@@ -144,6 +157,9 @@ export function clientActions({ id: client, away }: ClientView, view: View): Act
   });
   return [
     ...under(words.group_client, [
+      Boolean(view.by_hand && current) &&
+        !away &&
+        line(byHand.time_out, words.wake_what, { wake: { client } }),
       !away && line(words.leave_line, words.leave_what, { leave: { client } }),
       away && line(words.return_line, words.return_what, { return: { client } }),
     ]),

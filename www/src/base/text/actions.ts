@@ -8,6 +8,7 @@ import type {
   Action,
   Latency,
   LinkQuality,
+  MessageSummary,
   Protocol,
   Ratio,
   Target,
@@ -17,10 +18,11 @@ import { type Cases, match } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
 import { percentOf } from "../wasm/ratio.js";
 import { flawTitle, NO_OPENING_NO_OP } from "./flaws.js";
+import { messageName } from "./messages.js";
 import {
   clientName,
-  count,
   duration,
+  endpointName,
   listed,
   membershipText,
   operationText,
@@ -38,7 +40,7 @@ import { rangeOf } from "./timing.js";
  */
 export type Weight = 0 | 1 | 2;
 
-const ACTIONS: Cases<Action, string> = {
+const sentences = (message: string): Cases<Action, string> => ({
   // --- to a replica ---
   restart: ({ replica }) => say(words.restart, { replica: targetName(replica) }),
   corrupt: ({ replica }) => say(words.corrupt, { replica: targetName(replica) }),
@@ -53,6 +55,7 @@ const ACTIONS: Cases<Action, string> = {
   lose_entries: ({ replica, count }) =>
     say(words.lose_entries, { replica: targetName(replica), count }),
   time_out: ({ replica }) => say(words.time_out, { replica: targetName(replica) }),
+  heartbeat: ({ replica }) => say(words.heartbeat, { replica: targetName(replica) }),
   take_snapshot: ({ replica }) => say(words.take_snapshot, { replica: targetName(replica) }),
   jump_clock: ({ replica, ticks }) =>
     say(words.jump_clock, { replica: targetName(replica), ticks: counted(counts.ticks, ticks) }),
@@ -98,11 +101,12 @@ const ACTIONS: Cases<Action, string> = {
   set_client_network: ({ quality }) => qualityText(words.set_client_network, quality),
 
   // --- to a message ---
-  drop: ({ message }) => say(words.drop, { message: count(message) }),
-  duplicate: ({ message }) => say(words.duplicate, { message: count(message) }),
-  deliver: ({ message }) => say(words.deliver, { message: count(message) }),
-  hold: ({ message }) => say(words.hold, { message: count(message) }),
-  release: ({ message }) => say(words.release, { message: count(message) }),
+  drop: () => say(words.drop, { message }),
+  drop_all: () => words.drop_all,
+  duplicate: () => say(words.duplicate, { message }),
+  deliver: () => say(words.deliver, { message }),
+  hold: () => say(words.hold, { message }),
+  release: () => say(words.release, { message }),
 
   hold_next: ({ from, to, for_us }) =>
     say(words.hold_next, { from: targetName(from), to: targetName(to), time: duration(for_us) }),
@@ -167,12 +171,24 @@ const ACTIONS: Cases<Action, string> = {
     return names.length === 0 ? words.stop_at_none : say(words.stop_at, { names: listed(names) });
   },
   reseed: ({ seed }) => say(words.reseed, { seed: String(seed) }),
-};
+});
 
-/** Returns an action as a sentence. Timeouts are in milliseconds if the length of a tick is given, else in ticks. */
-export function actionText(action: Action, tickUs?: number): string {
+/**
+ * Returns an action as a sentence. Timeouts are in milliseconds if the length of a tick is given, else in ticks.
+ * `named` is the message to which the action applies, if it is known.
+ */
+export function actionText(action: Action, tickUs?: number, named?: MessageSummary): string {
+  const message = named
+    ? say(words.named_message, {
+        message: messageName(named.kind),
+        from: endpointName(named.from),
+        to: endpointName(named.to),
+      })
+    : words.some_message;
   return sentenceCase(
-    "set_timing" in action ? timingText(action.set_timing, tickUs) : match(action, ACTIONS),
+    "set_timing" in action
+      ? timingText(action.set_timing, tickUs)
+      : match(action, sentences(message)),
   );
 }
 

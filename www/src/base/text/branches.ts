@@ -1,16 +1,28 @@
 /** Formats the texts of the timeline: the names of branches, marks and moments. */
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/timeline.json" with { type: "json" };
-import type { Action, Branches, BranchView, MarkKind, Moment } from "../../../pkg/raftarium.js";
+import type {
+  Action,
+  Branches,
+  BranchView,
+  MarkKind,
+  MessageSummary,
+  Moment,
+} from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "./actions.js";
 import { count, replicaName, seconds, withoutStop } from "./names.js";
 import { counted, joined, say, translated } from "./say.js";
+
+/** A branch, with the message to which its first action applies. */
+export interface NamedBranch extends BranchView {
+  readonly firstMessage?: MessageSummary | undefined;
+}
 
 /**
  * Returns a branch's name. Without a name, the first branch gets a fixed label, and any other
  * branch is described by its first action, or else by its ID.
  */
-export function branchName({ id, name, first_action: first }: BranchView): string {
+export function branchName({ id, name, first_action: first, firstMessage }: NamedBranch): string {
   if (name !== "") {
     // A search names its branches in English.
     return translated(name);
@@ -18,7 +30,9 @@ export function branchName({ id, name, first_action: first }: BranchView): strin
   if (id === 0) {
     return words.first_run;
   }
-  return first ? withoutStop(actionText(first)) : say(words.branch, { id });
+  return first
+    ? withoutStop(actionText(first, undefined, firstMessage))
+    : say(words.branch, { id });
 }
 
 /** Returns the name of the branch with the given ID. */
@@ -75,7 +89,7 @@ export function actionPhrase(action: Action | undefined): string {
     return words.nothing_more;
   }
   if ("deliver" in action) {
-    return say(words.message_arrives, { message: action.deliver.message });
+    return words.message_arrives;
   }
   if ("tick" in action) {
     return say(words.clock_ticks, { replica: replicaName(action.tick.replica) });

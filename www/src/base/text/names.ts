@@ -8,6 +8,7 @@ import words from "../../../../src/text/en/names.json" with { type: "json" };
 import requests from "../../../../src/text/en/requests.json" with { type: "json" };
 import type {
   Answer,
+  Endpoint,
   EntryView,
   MemberKind,
   MembershipView,
@@ -101,6 +102,10 @@ export function clientName(id: number): string {
 /** Returns the name of a message's endpoint, given a replica's ID or a client's negated ID. */
 export function endName(end: number): string {
   return end < 0 ? clientName(-end) : replicaName(end);
+}
+
+export function endpointName(end: Endpoint): string {
+  return "replica" in end ? replicaName(end.replica) : clientName(end.client);
 }
 
 /** Formats a size, such as "12,345 bytes". */

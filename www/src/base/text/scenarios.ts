@@ -2,6 +2,9 @@
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 
+/** The scenario in which the reader makes every move. It belongs to no chapter. */
+export const BY_HAND = "by-hand";
+
 /** A chapter's title and the names of its scenarios. */
 interface Topic {
   readonly title: string;
@@ -129,7 +132,7 @@ export interface Chapter {
 /** Groups the shipped scenarios into chapters. Those with a flaw come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
   const topics = [...mainTopics(), ...furtherTopics(), ...bugTopics()];
-  const placed = new Set(topics.flatMap(({ names }) => names));
+  const placed = new Set([BY_HAND, ...topics.flatMap(({ names }) => names)]);
   const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));
   const correct = others.filter(({ flaw }) => flaw === undefined).map(({ name }) => name);
   const flawed = others.filter(({ flaw }) => flaw !== undefined).map(({ name }) => name);

@@ -3,6 +3,7 @@
  * writes from committing.
  */
 
+import byHand from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
 import type {
@@ -76,9 +77,9 @@ export function situationOf(view: View, slowTimers = "", steady = false): Situat
 const SLOW_TIMEOUT_US = 1_000_000;
 
 /** Returns a warning if the election timers are as long as lessons make them, or else an empty string. */
-export function slowTimersText({ timing }: View, tickUs: number): string {
+export function slowTimersText({ timing, by_hand }: View, tickUs: number): string {
   const timeoutUs = (timing.election_timeout_ticks_min ?? 0) * tickUs;
-  return timeoutUs < SLOW_TIMEOUT_US
+  return by_hand || timeoutUs < SLOW_TIMEOUT_US
     ? ""
     : say(words.slow_timers, { timeout: duration(timeoutUs) });
 }
@@ -149,7 +150,7 @@ function withoutLeader(
   }
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
   return asking.length === 0
-    ? withRemedy(slowTimers) || words.nobody_asks
+    ? withRemedy(slowTimers) || (view.by_hand ? byHand.nobody_asks : words.nobody_asks)
     : joined("sentences", [
         say(words.asking, {
           count: asking.length,

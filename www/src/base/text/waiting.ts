@@ -8,6 +8,7 @@ export type Obstacle =
   | "stopped"
   | "away"
   | "no_majority"
+  | "by_hand"
   | "paused"
   | "no_leader"
   | "asked_is_down"
@@ -28,6 +29,9 @@ export function obstacleOf(view: View, client: ClientView, playing: boolean): Ob
     !view.replicas.some((replica) => replica.status === "running" && reachesMajority(view, replica))
   ) {
     return "no_majority";
+  }
+  if (view.by_hand) {
+    return "by_hand";
   }
   if (!playing) {
     return "paused";

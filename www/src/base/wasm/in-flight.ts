@@ -1,8 +1,9 @@
 /** Decodes the messages in flight, which the core passes as one row of numbers each. */
 
-import type { MessageKind } from "../../../pkg/raftarium.js";
+import type { Action, MessageKind } from "../../../pkg/raftarium.js";
 import { MessageField } from "../../../pkg/raftarium.js";
 import { messageKinds } from "./load.js";
+import { payloadOf } from "./match.js";
 
 /** A message in flight. */
 export interface InFlight {
@@ -45,6 +46,19 @@ export function findMessage(messages: Float64Array, id: number): InFlight | unde
     }
   }
   return undefined;
+}
+
+/** Returns the ID of the message to which an action applies, if there is one. */
+export function messageIdIn(action: Action): number | undefined {
+  return Object(payloadOf(action)).message;
+}
+
+/** Returns the time at which each message was sent, in the order of `readMessages`. */
+export function sendingTimes(messages: Float64Array): number[] {
+  return Array.from(
+    { length: countMessages(messages) },
+    (_, place) => messages[place * MessageField.Stride + MessageField.SentUs] ?? 0,
+  );
 }
 
 function readAt(messages: Float64Array, at: number): InFlight {

@@ -21,9 +21,8 @@ const FIGURE_PARTS = "ring logs stores";
 const POSTER_EXPRESSION = /^(data-)?poster=/;
 
 export function aboutRun(run: RunningWorld): string {
-  const { title, timing } = run.scenario;
   const { interventions = [] } = run.enter((world) => world.recording());
-  return runSummary(interventions, timing.tick_us) ?? translated(title);
+  return runSummary(interventions, run) ?? translated(run.scenario.title);
 }
 
 /** On paper and without scripts, the captions stand for the lesson, unless they could answer its tasks. */
@@ -94,8 +93,7 @@ export class Embeddings {
       this.#chosenPoster = {};
     } else if (posterUs !== undefined) {
       // A poster that shows an action must also have reached that action's caption.
-      const { interventions = [] } = this.#recording;
-      const us = original?.isNarrated ? narratedUs(posterUs, interventions) : posterUs;
+      const us = original?.isNarrated ? narratedUs(posterUs, this.#recording) : posterUs;
       this.#chosenPoster = { poster: String(us / 1e6) };
     }
     this.posterUs =
@@ -137,7 +135,7 @@ export class Embeddings {
     const kept = draft.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
     const { lesson: given, isNarrated = false } = draft.given ?? {};
     const steps = isNarrated
-      ? narratedStepsOf(kept, this.#recording.interventions ?? [])
+      ? narratedStepsOf(kept, this.#recording)
       : stepsOf(kept, this.#layout).map((step) =>
           this.#hasNewView && this.#layout ? withLayout(step, this.#layout) : step,
         );

@@ -1,12 +1,14 @@
 /** Lists the moments of a run that may get a caption, and turns an author's captions into the steps of a lesson. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
-import type { Intervention, Notice, Simulation, Step } from "../../../pkg/raftarium.js";
+import type { Intervention, Notice, Recording, Simulation, Step } from "../../../pkg/raftarium.js";
 import { replicaName } from "../../base/text/names.js";
-import { describedActions } from "../../base/text/run-summary.js";
+import { interventionText } from "../../base/text/presses.js";
+import { visibleActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
+import { moveText } from "../../model/core/narrator/moves.js";
 import { CONSEQUENCES_US, changesAfter } from "../../model/core/world/consequences.js";
 import { goOn, inCopy, playedTo } from "../../model/core/world/copies.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { RunningWorld } from "../../model/core/world/running-world.js";
 
 /** A lesson lasts at least this long after the last action. */
 const AFTERMATH_US = 1_000_000;
@@ -53,6 +55,9 @@ export interface Caption {
  */
 export function suggestedCaptions(run: RunningWorld, leastUs = 0): Caption[] {
   const recording = run.enter((world) => world.recording());
+  if (run.scenario.by_hand) {
+    return captionsOfMoves(RunningWorld.open(run.clock, recording));
+  }
   const done = recording.interventions ?? [];
   // A link's run is known only as far as it has been played.
   const playedUs = run.enter((world) => world.summarisedUntil().at_us);
@@ -60,14 +65,10 @@ export function suggestedCaptions(run: RunningWorld, leastUs = 0): Caption[] {
   const planned = run.scenario.actions
     .filter(({ at_us }) => at_us <= wantedUs)
     .map(({ at_us, do: action }, index) => ({ at_us, action, after_events: index }));
-  const actions = describedActions([...planned, ...done], run.scenario.timing.tick_us).map(
-    ({ at_us, after_events, action, text }) => ({
-      key: JSON.stringify([at_us, after_events, action]),
-      at_us,
-      from_us: at_us,
-      text,
-    }),
-  );
+  const actions = visibleActions([...planned, ...done]).map((action) => ({
+    ...momentOf(action),
+    text: interventionText(action, run),
+  }));
   // The copy leaves out a long, uneventful end. It also stops before a planned action that has no caption.
   const lastMarkUs = run.enter((world) => marksUntil(world, playedUs).at(-1)?.at_us ?? 0);
   const untilUs = Math.min(
@@ -105,6 +106,33 @@ export function suggestedCaptions(run: RunningWorld, leastUs = 0): Caption[] {
       { key: END, at_us: Math.min(lastUs, stoppedUs), text: words.run_ends },
     ].sort((a, b) => a.at_us - b.at_us);
   });
+}
+
+function momentOf({ at_us, after_events, action }: Intervention) {
+  return { key: JSON.stringify([at_us, after_events, action]), at_us, from_us: at_us };
+}
+
+/** Suggests the narrator's sentence for each move of a run by hand, whose consequences are immediate. Frees the copy. */
+function captionsOfMoves(copy: RunningWorld): Caption[] {
+  try {
+    const captions: Caption[] = [{ key: "start", at_us: 0, text: words.run_starts }];
+    copy.enter((world) => {
+      playedTo(world, 0);
+      for (
+        let action = world.dueAction();
+        action && !world.view().violation;
+        action = world.dueAction()
+      ) {
+        const after_events = world.events;
+        world.proceed();
+        const moment = momentOf({ at_us: world.nowUs, after_events, action });
+        captions.push({ ...moment, text: moveText(copy, world.view()) });
+      }
+    });
+    return captions;
+  } finally {
+    copy.free("The captions have been made.");
+  }
 }
 
 /**
@@ -146,22 +174,22 @@ export function stepsOf(captions: readonly Caption[], layout: Step["layout"] = "
 }
 
 /** Makes the steps for the narrator's line, where a caption appears at its own moment, and stays until the next. */
-export function narratedStepsOf(
-  captions: readonly Caption[],
-  actions: readonly Intervention[],
-): Step[] {
+export function narratedStepsOf(captions: readonly Caption[], recording: Recording): Step[] {
   return stepsOf(
     captions.map((caption) => ({
       ...caption,
-      at_us: caption.given ? caption.at_us : narratedUs(caption.at_us, actions),
+      at_us: caption.given ? caption.at_us : narratedUs(caption.at_us, recording),
       changesUs: [],
     })),
   );
 }
 
-/** Returns the time of a moment's caption. The narrator holds back an action of that very time, so the picture would lack it. */
-export function narratedUs(us: number, actions: readonly Intervention[]): number {
-  return actions.some(({ at_us }) => at_us === us) ? us + 1 : us;
+/**
+ * Returns the time of a moment's caption. The narrator holds back an action of that very time, so the picture would
+ * lack it. A move of a run by hand is not held back.
+ */
+export function narratedUs(us: number, { scenario, interventions = [] }: Recording): number {
+  return !scenario.by_hand && interventions.some(({ at_us }) => at_us === us) ? us + 1 : us;
 }
 
 /** Returns the fields that a new step shares with the pasted steps around it. */

@@ -21,7 +21,7 @@ export function banner(
   search: Instruments["search"] | undefined,
 ) {
   const { frame } = controller;
-  const asks = search && frame?.recent.some(isAlarming);
+  const asks = search && controller.offers("search") && frame?.recent.some(isAlarming);
   const { harm = failure } = controller.state;
   return html`<div class=${frame?.view.violation ? "banner ended" : "banner"} role="alert">
     <p>${harm}<span>${failure.slice(harm.length)}</span></p>

@@ -12,8 +12,8 @@ import { shownError } from "../../base/text/failures.js";
 import { datum, replicaName, sentenceCase } from "../../base/text/names.js";
 import {
   driftOf,
+  offeredReadModes,
   type ReadModeName,
-  readModeNames,
   readModeOf,
 } from "../../base/text/read-modes.js";
 import { say } from "../../base/text/say.js";
@@ -209,8 +209,9 @@ export class RaftClientForm extends Part {
   }
 
   #replayButton() {
-    // A run that has stopped cannot play.
-    if (!this.hasStage || this.controller.state.frame?.view.violation) {
+    const view = this.controller.state.frame?.view;
+    // A run that has stopped cannot play, and the reader of a run by hand has made each step.
+    if (!this.hasStage || view?.violation || view?.by_hand) {
       return nothing;
     }
     return html`<button class="replay plain" aria-label=${narratorWords.replay} title=${narratorWords.replay}
@@ -226,7 +227,10 @@ export class RaftClientForm extends Part {
     };
     const replicas = this.controller.state.frame?.view.replicas ?? [];
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
-    const modes = { as_set: controls.as_in_the_settings, ...readModeNames() };
+    const modes = {
+      as_set: controls.as_in_the_settings,
+      ...offeredReadModes(!this.controller.run?.scenario.by_hand),
+    };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
       ${menuLine(say(words.delete_button, { key: key && datum(key) }), () => this.send({ delete: { key } }))}

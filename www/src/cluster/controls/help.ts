@@ -17,7 +17,7 @@ import { shared } from "../ui/styles/shared.css.js";
 import { WINDOW } from "../ui/styles/widths.css.js";
 
 const DEMONSTRATIONS = {
-  faults: ["crash", "cut", "drop", "two_leaders", "lose", "repair"],
+  faults: ["crash", "cut", "drop", "network", "two_leaders", "lose", "repair"],
   explore: ["variables", "write", "back", "branch", "why", "diagram", "link"],
   analyse: ["search", "clients", "plots", "rules", "flaws", "comparison"],
 } as const satisfies Record<string, readonly DemonstrationName[]>;
@@ -38,6 +38,7 @@ const KEYS: readonly { keys: readonly string[]; help(): string }[] = [
  * focus.
  */
 const SHOWN_IN: Partial<Record<DemonstrationName, string>> = {
+  network: "raft-network",
   flaws: "raft-side-panel",
   back: "raft-timeline",
   branch: "raft-branches",

@@ -52,7 +52,7 @@ export function requestState(
   unsent?: Operation,
 ): RequestState | undefined {
   // A user who steps needs no hint at “Play”.
-  const goesOn = playing || Boolean(isStepping);
+  const goesOn = playing || Boolean(isStepping || frame?.view.by_hand);
   // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
   const client = frame && lastAsked(frame.view);
@@ -99,7 +99,11 @@ function waiting(
     obstacleOf(view, client, playing) ?? (isLost(frame, client, run) ? "lost" : undefined);
   const underWay = current && sent(current.operation).text;
   // While no replica can answer, the client tries one after another, and their names would flicker.
-  const namesReplica = !obstacle || obstacle === "asked_is_down" || obstacle === "asked_is_cut_off";
+  const namesReplica =
+    !obstacle ||
+    obstacle === "by_hand" ||
+    obstacle === "asked_is_down" ||
+    obstacle === "asked_is_cut_off";
   const first =
     current?.asked !== undefined && namesReplica
       ? shown(words.under_way_at, {
@@ -158,8 +162,9 @@ function copiesState(run: RunningWorld, view: View, sequence: number) {
 function ended(ending: Notice): RequestState {
   const { what } = ending;
   if ("answered" in what) {
-    const { operation, answer, took_us } = what.answered;
-    return { ...answered(operation, answer), took: say(words.took, { time: duration(took_us) }) };
+    const { operation, answer, took_us, by_hand } = what.answered;
+    const state = answered(operation, answer);
+    return by_hand ? state : { ...state, took: say(words.took, { time: duration(took_us) }) };
   }
   const operation = "gave_up" in what && what.gave_up.new_client && what.gave_up.operation;
   const pair = operation && "put" in operation && bold(operation.put.key, operation.put.value);

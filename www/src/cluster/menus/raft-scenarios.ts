@@ -6,7 +6,7 @@ import stage from "../../../../src/text/en/stage-menus.json" with { type: "json"
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { ruleDescription } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
-import { type Chapter, chaptersOf, type Section } from "../../base/text/scenarios.js";
+import { BY_HAND, chaptersOf, type Section } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { openFile } from "../controls/scenario-file.js";
@@ -122,7 +122,7 @@ export class RaftScenarios extends Part {
         }}
       />
       <p class="muted" role="status">${count === 0 ? words.no_scenario : count && say(words.scenario_count, { count })}</p>
-      ${this.#lines(found ?? outline(chaptersOf(shipped)))}
+      ${this.#lines(found ?? outline(shipped))}
       <div ?hidden=${found !== undefined}>${this.#otherStarts()}</div>`;
   }
 
@@ -234,17 +234,19 @@ export class RaftScenarios extends Part {
   }
 }
 
-/** Returns a folder for each main chapter, and two folders with the other chapters. */
-function outline(chapters: readonly Chapter[]): Folder[] {
+/** Returns a folder for each main chapter, the run by hand, and two folders with the other chapters. */
+function outline(shipped: readonly ShippedTitle[]): Line[] {
+  const chapters = chaptersOf(shipped);
   const folders = (wanted: Section) =>
     chapters
       .filter(({ section }) => section === wanted)
       .map(({ title, scenarios }) => ({ title, lines: scenarios }));
   return [
     ...folders("main"),
+    ...shipped.filter(({ name }) => name === BY_HAND),
     { title: words.more_scenarios, lines: folders("further") },
     { title: words.flawed_scenarios, lines: folders("flawed") },
-  ].filter(({ lines }) => lines.length > 0);
+  ].filter((line) => !("lines" in line) || line.lines.length > 0);
 }
 
 /** Keeps typed keys from the page's shortcuts. The menu gets the keys that move through it. */

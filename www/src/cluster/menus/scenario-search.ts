@@ -3,7 +3,7 @@
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { translated } from "../../base/text/say.js";
-import { chaptersOf, SUCCESSORS } from "../../base/text/scenarios.js";
+import { BY_HAND, chaptersOf, SUCCESSORS } from "../../base/text/scenarios.js";
 import { scenarioLabel } from "./scenario-label.js";
 
 /** The features and their usual names, by the scenario that demonstrates them. Its narration may use plainer words. */
@@ -41,7 +41,8 @@ export function searchScenarios(
     shipped
       .filter((other) => (SUCCESSORS.get(other.name) ?? other.name) === name)
       .flatMap((other) => [other.name, translated(other.title), scenarioLabel(other)]);
-  const found = chaptersOf(shipped).flatMap((chapter) =>
+  const byHand = { title: "", scenarios: shipped.filter(({ name }) => name === BY_HAND) };
+  const found = [...chaptersOf(shipped), byHand].flatMap((chapter) =>
     chapter.scenarios.filter(({ name }) =>
       matches(...namesOf(name), chapter.title, shown[name], texts.get(name)),
     ),

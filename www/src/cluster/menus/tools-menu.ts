@@ -33,7 +33,11 @@ export class RaftToolsMenu extends Part {
 
 export function toolLines(part: Part, { full, tabbed }: Equipment) {
   // An element without a stage has no menu “View”, so its table is here.
-  return html`${full ? partitionLines(part.controller) : tableLine(part.controller)}
+  const { controller } = part;
+  if (full && controller.run?.scenario.by_hand) {
+    return tabbed ? panelLines(part) : nothing;
+  }
+  return html`${full ? partitionLines(controller) : tableLine(controller)}
     ${tabbed ? html`<hr />${panelLines(part)}` : nothing}`;
 }
 

@@ -3,10 +3,10 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import narratorWords from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
-import { actionText, isRoutine } from "../../base/text/actions.js";
+import { isRoutine } from "../../base/text/actions.js";
 import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { keepPairs, seconds } from "../../base/text/names.js";
-import { mainActions } from "../../base/text/presses.js";
+import { interventionText, mainActions } from "../../base/text/presses.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import { factText } from "../../model/core/narrator/sentences.js";
@@ -180,8 +180,9 @@ export class RaftNarrationPanel extends Part {
     `;
   }
 
-  #actionText(action: Action): string {
-    return keepPairs(actionText(action, this.controller.state.shown.run?.scenario.timing?.tick_us));
+  #actionText(action: Action, after_events: number): string {
+    const { run } = this.controller.state.shown;
+    return run ? keepPairs(interventionText({ action, after_events }, run)) : "";
   }
 
   get #isChanged(): boolean {
@@ -197,7 +198,9 @@ export class RaftNarrationPanel extends Part {
     const { controller } = this;
     const seed = narrationSeed(run);
     if (seed === undefined) {
-      return this.#isChanged
+      // A run by hand whose narration has only a beginning is meant to be changed.
+      const isInvited = run.scenario.by_hand && run.scenario.story.length <= 1;
+      return this.#isChanged && !isInvited
         ? html`<p class="seed" role="note">
             ${words.changed} ${commandButton(COMMANDS.restart, controller)}
           </p>`
@@ -274,6 +277,7 @@ export class RaftNarrationPanel extends Part {
     }
     const next = actions.findIndex(({ at_us }) => at_us > nowUs);
     const done = next < 0 ? actions.length : next;
+    // Only the opening moves of a run by hand name messages, and each of them is one event.
     // In a long list, show the actions around the current time.
     const from = Math.max(0, Math.min(done - ACTIONS_MAX / 2, actions.length - ACTIONS_MAX));
     const shown = actions.slice(from, from + ACTIONS_MAX);
@@ -290,7 +294,7 @@ export class RaftNarrationPanel extends Part {
               >
                 ${seconds(at_us)}
               </button>
-              <span>${this.#actionText(action)}</span>
+              <span>${this.#actionText(action, from + at)}</span>
             </li>`,
         )}
         ${done === actions.length ? here : nothing}
@@ -320,7 +324,7 @@ export class RaftNarrationPanel extends Part {
             >
               ${seconds(at_us)}
             </button>
-            <span>${this.#actionText(action)}</span>
+            <span>${this.#actionText(action, after_events)}</span>
           </li>`,
         )}
       </ol>

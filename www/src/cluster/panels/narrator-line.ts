@@ -8,7 +8,7 @@ import narratorWords from "../../../../src/text/en/tour.json" with { type: "json
 import { say } from "../../base/text/say.js";
 import { space } from "../../base/text/spacing.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
-import { counterOf, holdsTime } from "../../model/core/narrator/line.js";
+import { counterOf, holdsTime, isStressed } from "../../model/core/narrator/line.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import { isOpening } from "../../model/core/time/captions.js";
 import { strandedNote } from "../controls/flaw.js";
@@ -192,7 +192,7 @@ export class RaftNarratorLine extends Part {
     } else if (this.renderRoot.querySelector(".again:focus") && !this.#again()) {
       root?.querySelector("raft-transport")?.focus();
     }
-    this.toggleAttribute("waits", holdsTime(line));
+    this.toggleAttribute("waits", isStressed(line));
     this.toggleAttribute("previews", this.controller.state.showsPoster === true);
   }
 
@@ -206,7 +206,7 @@ export class RaftNarratorLine extends Part {
   override render() {
     const { controller } = this;
     const { line } = controller.state;
-    const note = this.full && !holdsTime(line) ? strandedNote(controller) : undefined;
+    const note = this.full && !isStressed(line) ? strandedNote(controller) : undefined;
     const again = this.#again();
     const offer = again ?? (this.full && !holdsTime(line) ? this.#offer() : nothing);
     const skip = holdsTime(line)
@@ -238,7 +238,7 @@ export class RaftNarratorLine extends Part {
     const opener = this.tabbed
       ? html`<button aria-label=${words.read_the_narration} @click=${() => this.#show("story")}></button>`
       : nothing;
-    return html`<p class="narration ${holdsTime(line) ? "paced" : resting} ${this.full ? "" : "alone"}" title=${line.text}>
+    return html`<p class="narration ${isStressed(line) ? "paced" : resting} ${this.full ? "" : "alone"}" title=${line.text}>
       <span>${label}${line.text}</span>${opener}
     </p>`;
   }
@@ -266,7 +266,12 @@ export class RaftNarratorLine extends Part {
       return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
     }
     const isInvitedByHeadline = this.controller.fillsWindow && isOpening(state);
-    if (this.#hasOpenedMenu || state.stageMode !== "ring" || isInvitedByHeadline) {
+    if (
+      this.#hasOpenedMenu ||
+      state.run?.scenario.by_hand ||
+      state.stageMode !== "ring" ||
+      isInvitedByHeadline
+    ) {
       return nothing;
     }
     const byTouch = matchMedia("(pointer: coarse)").matches;

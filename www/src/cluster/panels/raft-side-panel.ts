@@ -196,10 +196,10 @@ export class RaftSidePanel extends Part {
         return html`<raft-table .controller=${controller}></raft-table>`;
       case "settings":
         return html`<raft-start-panel .controller=${controller}></raft-start-panel>
-          <raft-workload-panel .controller=${controller}></raft-workload-panel>
+          <raft-workload-panel .controller=${controller} ?hidden=${controller.run?.scenario.by_hand}></raft-workload-panel>
           <raft-protocol-panel .controller=${controller}></raft-protocol-panel>
           <raft-membership-panel .controller=${controller}></raft-membership-panel>
-          <raft-network-panel .controller=${controller}></raft-network-panel>`;
+          <raft-network-panel .controller=${controller} ?hidden=${controller.run?.scenario.by_hand}></raft-network-panel>`;
       case "legend":
         // Only links name this tab. A dialog would take the focus from the page around the element.
         return html`<raft-help docked .controller=${controller} .hasList=${this.closable}></raft-help>`;

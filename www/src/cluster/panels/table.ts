@@ -2,29 +2,16 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/table.json" with { type: "json" };
 import type { LinkView, ReplicaView, View } from "../../../pkg/raftarium.js";
-import { messageName } from "../../base/text/messages.js";
-import {
-  clientName,
-  count,
-  endName,
-  operationText,
-  replicaName,
-  stateName,
-} from "../../base/text/names.js";
+import { clientName, count, operationText, replicaName, stateName } from "../../base/text/names.js";
 import { counted, type Forms, joined, say } from "../../base/text/say.js";
-import { countMessages, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import type { Frame } from "../../model/core/session.js";
 import { Part } from "../ui/part.js";
-import { repeat } from "../ui/repeat.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 
-/**
- * The maximum number of items in the list of messages, and in each list of links. Further items are
- * only counted.
- */
-const MESSAGES_MAX = 60;
+/** The maximum number of items in each list of links. Further items are only counted. */
+const LINKS_MAX = 60;
 
 export class RaftTable extends Part {
   static override readonly draws = ["shown", "selected"] as const;
@@ -35,6 +22,9 @@ export class RaftTable extends Part {
     css`
       :host {
         overflow-x: auto;
+      }
+      raft-messages {
+        margin-block-start: 0.75rem;
       }
       td,
       th {
@@ -73,7 +63,7 @@ export class RaftTable extends Part {
     }
     return html`${this.#replicas(frame)} ${links(frame.view.cuts, words.cut)}
     ${links(frame.view.clogs, words.clogged)} ${this.#clients(frame)}
-    ${this.#messages(frame)}`;
+    <raft-messages .controller=${this.controller}></raft-messages>`;
   }
 
   #replicas({ view }: Frame) {
@@ -107,6 +97,7 @@ export class RaftTable extends Part {
       <td class="check">
         <input
           type="checkbox"
+          ?hidden=${view.by_hand}
           aria-label=${say(words.select, { name })}
           .checked=${this.controller.state.selected.includes(id)}
           @change=${select}
@@ -153,41 +144,6 @@ export class RaftTable extends Part {
       </table>
     `;
   }
-
-  #messages({ messages }: Frame) {
-    const total = countMessages(messages);
-    const listed = readMessages(messages, MESSAGES_MAX);
-    return html`
-      <h2>${counted(words.in_flight, total)}</h2>
-      ${total > MESSAGES_MAX ? html`<p class="muted">${say(words.the_first, { most: MESSAGES_MAX })}</p>` : nothing}
-      <table>
-        <thead>
-          <tr><th>${words.message}</th><th>${words.from}</th><th>${words.to}</th><th>${words.term}</th><th>${words.entries}</th></tr>
-        </thead>
-        <tbody>
-          ${repeat(
-            listed,
-            ({ id }) => id,
-            ({ id, kind, from, to, term, entries, held }) => html`<tr>
-              <td>
-                <button
-                  aria-label=${say(words.actions_on_message, { message: messageName(kind), from: endName(from), to: endName(to) })}
-                  @click=${() => this.controller.openMenu({ kind: "message", id })}
-                >
-                  ${messageName(kind)}
-                </button>
-                ${held ? words.held : nothing}
-              </td>
-              <td>${endName(from)}</td>
-              <td>${endName(to)}</td>
-              <td class="number">${term > 0 ? term : nothing}</td>
-              <td class="number">${entries > 0 ? entries : nothing}</td>
-            </tr>`,
-          )}
-        </tbody>
-      </table>
-    `;
-  }
 }
 
 /** Renders a list of faulty links, with each direction as its own item. */
@@ -198,6 +154,6 @@ function links(ways: readonly LinkView[], title: Forms) {
   const way = ({ from, to }: LinkView) => `${replicaName(from)} → ${replicaName(to)}`;
   return html`
     <h2>${counted(title, ways.length)}</h2>
-    <p>${joined("items", ways.slice(0, MESSAGES_MAX).map(way))}</p>
+    <p>${joined("items", ways.slice(0, LINKS_MAX).map(way))}</p>
   `;
 }

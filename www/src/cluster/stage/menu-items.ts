@@ -52,7 +52,7 @@ export interface Menu {
 
 /**
  * Returns the menu for a subject, with a reason for each refused action. Returns `undefined` for a
- * log entry, which has no menu, and for a replica or message that no longer exists.
+ * log entry or a link of a run by hand, which have no menu, and for a replica or message that no longer exists.
  */
 export function menuFor(subject: Subject, frame: Frame, state: State): Menu | undefined {
   const menu = wholeMenu(subject, frame, state);
@@ -94,6 +94,7 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
             "pause",
             "resume",
             "time_out",
+            "heartbeat",
             "request",
             "get",
             "reboot",
@@ -113,28 +114,33 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
         message && {
           title: messageText(message),
           first: ["drop", "duplicate", "deliver", "hold", "release"],
-          items: messageActions(message),
+          items: messageActions(message, view),
         }
       );
     }
     case "entry":
       return undefined;
     case "link":
-      return {
-        title: say(menuWords.link_title, {
-          a: replicaName(subject.from),
-          b: replicaName(subject.to),
-        }),
-        note: counted(menuWords.on_the_link, countBetween(messages, [subject.from, subject.to])),
-        first: ["cut", "heal", "clog", "unclog", "hold_next"],
-        ends: [subject.from, subject.to],
-        items: linkActions(subject, view),
-      };
+      return view.by_hand
+        ? undefined
+        : {
+            title: say(menuWords.link_title, {
+              a: replicaName(subject.from),
+              b: replicaName(subject.to),
+            }),
+            note: counted(
+              menuWords.on_the_link,
+              countBetween(messages, [subject.from, subject.to]),
+            ),
+            first: ["cut", "heal", "clog", "unclog", "hold_next"],
+            ends: [subject.from, subject.to],
+            items: linkActions(subject, view),
+          };
     case "client": {
       const client = view.clients.find(({ id }) => id === subject.id);
       return {
         title: say(words.client, { name: clientName(subject.id) }),
-        first: ["leave", "return"],
+        first: ["wake", "leave", "return"],
         items: client ? clientActions(client, view) : [],
       };
     }
@@ -192,6 +198,9 @@ function replicaTitle(replica: ReplicaView, view: View): string {
 /** Returns the items with a “Select” item inserted after the network actions. */
 function withSelection(items: readonly ActionItem[], state: State, on: Subject): MenuItem[] {
   const command: Command = COMMANDS.select;
+  if (!command.enabled?.(state, on)) {
+    return [...items];
+  }
   const item = {
     label: command.label(state, on),
     command,

@@ -255,6 +255,9 @@ export class RaftStage extends Part {
         focus:
           (this.#input.isFocusVisible ? this.pointed : undefined) ??
           this.hovered ??
+          (state.pointedMessage === undefined
+            ? undefined
+            : { kind: "message", id: state.pointedMessage }) ??
           state.opened ??
           state.inspected,
       },

@@ -70,7 +70,7 @@ export function numberField(
 export function choiceField<K extends string>(
   label: string,
   value: K,
-  choices: Record<K, string>,
+  choices: Partial<Record<K, string>>,
   set: (value: K) => void,
 ) {
   return html`<label class="field">
@@ -109,6 +109,6 @@ export function select<T>(
   </select>`;
 }
 
-export function choicesOf<K extends string>(texts: Record<K, string>): Choice<K>[] {
+export function choicesOf<K extends string>(texts: Partial<Record<K, string>>): Choice<K>[] {
   return Object.entries(texts) as [K, string][];
 }

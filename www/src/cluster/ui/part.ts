@@ -57,10 +57,11 @@ export abstract class Part extends LitElement implements Observer {
 
   stateChanged(before: State, after: State): void {
     const { draws } = this.constructor as typeof Part;
-    // Always render when the instruments change, because they add buttons and tabs to many parts.
-    // They change rarely.
+    // Always render when the instruments or the kind of run change, because they decide the buttons and tabs of many
+    // parts. They change rarely.
     if (
       before.instruments !== after.instruments ||
+      before.run?.scenario.by_hand !== after.run?.scenario.by_hand ||
       draws.some((name) => before[name] !== after[name])
     ) {
       this.requestUpdate();

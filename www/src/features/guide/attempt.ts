@@ -1,4 +1,5 @@
 /** The learner's attempt at a task: it follows moves and answers, gives hints, and judges the result. */
+import byHand from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import {
@@ -16,6 +17,7 @@ import { operationText } from "../../base/text/names.js";
 import { pressesOf } from "../../base/text/presses.js";
 import { joined, say } from "../../base/text/say.js";
 import { enterCore } from "../../base/wasm/load.js";
+import { MOVE_US } from "../../base/wasm/move.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Did } from "../../model/core/activity.js";
 import type { Controller } from "../../model/core/controller.js";
@@ -97,6 +99,11 @@ export class Attempt {
     return this.#state?.lesson.steps[this.#state.at];
   }
 
+  /** True if no time runs between the moves. Each move is then judged at once. */
+  get #isByHand(): boolean {
+    return Boolean(this.#playback.run?.scenario.by_hand);
+  }
+
   get #deadEnds() {
     return this.#state ? this.#school.deadEndsAt(this.#state) : [];
   }
@@ -167,7 +174,9 @@ export class Attempt {
     this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: () => didText(did) });
-      this.#playback.runUntil(Number.POSITIVE_INFINITY);
+      if (!this.#isByHand) {
+        this.#playback.runUntil(Number.POSITIVE_INFINITY);
+      }
     } else if (used > (task?.actions ?? used)) {
       this.#change({ used });
       this.#end(() => words.one_too_many);
@@ -176,7 +185,7 @@ export class Attempt {
       if (task?.reads !== undefined && counts) {
         this.#read(task.reads);
         this.#goOn();
-      } else if (task && counts) {
+      } else if (task && counts && !this.#isByHand) {
         this.looked(false);
       } else {
         this.#goOn();
@@ -258,7 +267,7 @@ export class Attempt {
   }
 
   #runTo(us: number): void {
-    if (us > (this.#playback.run?.now.at_us ?? us)) {
+    if (!this.#isByHand && us > (this.#playback.run?.now.at_us ?? us)) {
       this.#controller.time.jumpTo(us);
     }
   }
@@ -269,6 +278,10 @@ export class Attempt {
    * if the solution needs a quick move.
    */
   #goOn(waitsForChange = false): void {
+    if (this.#isByHand) {
+      this.#controller.loop?.drawNow();
+      return;
+    }
     const state = this.#state;
     const task = this.#step?.task;
     const playback = this.#playback;
@@ -432,7 +445,8 @@ export class Attempt {
 
   /** Plays to the next move of the solution, or to the end of the task. */
   #showOn(task: Task): void {
-    this.#playback.runUntil(this.#toShow[0]?.at_us ?? task.until_us);
+    const [next] = this.#toShow;
+    this.#playback.runUntil(next ? next.at_us - (this.#isByHand ? MOVE_US : 0) : task.until_us);
   }
 
   /**
@@ -507,12 +521,16 @@ export class Attempt {
     } else if (nowUs >= task.until_us) {
       const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints];
       this.#end(
-        () => joined("sentences", [lessonText(state, miss ?? words.not_it), words.time_is_over]),
+        () =>
+          joined("sentences", [
+            lessonText(state, miss ?? words.not_it),
+            this.#isByHand ? byHand.no_moves_left : words.time_is_over,
+          ]),
         this.#outcome(task),
       );
     } else if (rest) {
       this.#pause(task, rest);
-    } else if (state.phase === "trying" && this.#controller.halted) {
+    } else if (state.phase === "trying" && (this.#controller.halted || this.#isByHand)) {
       // A harm that is not the goal, such as a stale read, has paused the run. The learner must be able to go on.
       this.#pause(task, { us: nowUs, miss: -1 });
     }
@@ -527,6 +545,10 @@ export class Attempt {
 
   /** Waits for the next move, and says what was wrong or what is still missing. */
   #pause(task: Task, rest: Rest): void {
+    if (this.#isByHand) {
+      this.#change({ phase: "waiting" });
+      return;
+    }
     const state = this.#state;
     // An outcome needs time to have passed since the move.
     const outcome = rest.us > (this.moves.at(-1)?.at_us ?? 0) ? this.#outcome(task) : undefined;

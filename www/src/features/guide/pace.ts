@@ -115,7 +115,14 @@ export class Traffic {
 
   #note(field: (place: MessageField) => number): void {
     const id = field(MessageField.Id);
-    if (!this.#known.has(id) && field(MessageField.From) > 0 && field(MessageField.To) > 0) {
+    // A message of a run by hand has no time of arrival.
+    const travels = field(MessageField.ArriveUs) > field(MessageField.SentUs);
+    if (
+      travels &&
+      !this.#known.has(id) &&
+      field(MessageField.From) > 0 &&
+      field(MessageField.To) > 0
+    ) {
       this.#known.add(id);
       this.#flights += 1;
       this.#flightsUs += field(MessageField.ArriveUs) - field(MessageField.SentUs);

@@ -179,6 +179,11 @@ export class RaftGuideBar extends Part {
     return menu ? this.#about(menu.title, menu.items, requests) : nothing;
   }
 
+  /** Sends the form's put to a replica. */
+  putAt(replica: number): void {
+    this.controller.requests.sendAt(replica, { request: { operation: this.#put } });
+  }
+
   /** Renders the buttons that send the form's put, or an offered request, to a replica. */
   #requestsAt(replica: number, guide: GuideState) {
     const button = (label: string, action: () => RequestAction) =>

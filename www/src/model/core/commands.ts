@@ -186,7 +186,7 @@ export const COMMANDS = {
     label: ({ selected }, on) =>
       on?.kind === "replica" && selected.includes(on.id) ? words.deselect : words.select,
     help: () => words.select_help,
-    enabled: (_, on) => on?.kind === "replica",
+    enabled: ({ run }, on) => on?.kind === "replica" && !run?.scenario.by_hand,
     run: (controller, on) => {
       if (on?.kind === "replica") {
         controller.toggle(on.id);
@@ -195,6 +195,7 @@ export const COMMANDS = {
   },
   healAll: {
     ...named("heal_all", "h"),
+    enabled: ({ run }) => !run?.scenario.by_hand,
     run: (controller) => void controller.attempt({ heal_all: {} }),
   },
   olderEntries: {

@@ -6,6 +6,7 @@ import words from "../../../../src/text/en/how.json" with { type: "json" };
 import type { ReplicaView, Simulation } from "../../../pkg/raftarium.js";
 import { replicaName, replicaNames, seconds } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
+import { BY_HAND } from "../../base/text/scenarios.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import type { Controller } from "./controller.js";
 import { FIRST_SCENARIO } from "./state.js";
@@ -25,6 +26,17 @@ const LOSES_A_WRITE = "ignores-older-log";
 /** At this moment, the new leader's first AppendEntries is on its way to the follower whose log differs. */
 const REPAIR = { scenario: "log-repair", us: 545_000, leader: 1 };
 
+/** These demonstrations let the cluster go on by itself, which a run by hand does not. */
+const NEED_TIME: readonly DemonstrationName[] = [
+  "crash",
+  "write",
+  "cut",
+  "drop",
+  "two_leaders",
+  "repair",
+  "why",
+];
+
 /**
  * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too
  * damaged.
@@ -33,7 +45,8 @@ export function perform(name: DemonstrationName, controller: Controller): void {
   if (!controller.time.finishSeek()) {
     return;
   }
-  let said = DEMONSTRATIONS[name](controller);
+  const isPossible = !(controller.run?.scenario.by_hand && NEED_TIME.includes(name));
+  let said = isPossible ? DEMONSTRATIONS[name](controller) : undefined;
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
     said = joined("sentences", [words.anew, DEMONSTRATIONS[name](controller) ?? ""]);
   }
@@ -80,6 +93,11 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     controller.showAs("ring");
     onceDrawn(controller, () => controller.openMenu({ kind: "message", id: message.id }));
     return words.drop;
+  },
+  network(controller) {
+    controller.open(BY_HAND);
+    controller.showAs("ring");
+    return "";
   },
   variables(controller) {
     controller.narrator.turnOff();

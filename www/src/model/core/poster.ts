@@ -3,6 +3,7 @@
  * its link and the host notice nothing.
  */
 import { isSimulationError } from "../../base/wasm/errors.js";
+import { MOVE_US } from "../../base/wasm/move.js";
 import type { Uses } from "./modules.js";
 import type { State } from "./state.js";
 import { frameAfterJump } from "./time/recent-notices.js";
@@ -64,7 +65,8 @@ export class Poster {
   /** Returns a copy of a run for the poster, on screen or on paper. The caller frees the copy. */
   copyOf(run: RunningWorld, us: number): RunningWorld | undefined {
     const copy = copyAt(run, us);
-    if (!copy || copy.now.at_us < us) {
+    // A run by hand has a moment only at each move.
+    if (!copy || copy.now.at_us + (run.scenario.by_hand ? MOVE_US - 1 : 0) < us) {
       this.notReached();
     }
     return copy;

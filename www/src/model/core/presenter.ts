@@ -77,7 +77,12 @@ export class Presenter implements FrameSink {
     const { store, live, pace } = this.#uses;
     this.#recent = withRecent(this.#recent, notices, nowUs);
     const seen = this.#run.enter((world) => ({ view: world.view(), messages: world.messages() }));
-    const frame = { ...seen, nowUs, recent: this.#recent };
+    // The loop's clock may run on, but no time passes between the moves of a run by hand.
+    const frame = {
+      ...seen,
+      nowUs: seen.view.by_hand ? seen.view.now_us : nowUs,
+      recent: this.#recent,
+    };
     live.frame = frame;
     this.#run.drawn(frame.view.events);
     if (pace.playing) {
@@ -108,7 +113,8 @@ export class Presenter implements FrameSink {
     status.expire(frame);
     const showsOnlyTime = store.state.panel === "closed" && pace.quiet.isSettled(pace.speed);
     const intervalMs = showsOnlyTime ? QUIET_PANELS_MS : PANELS_MS;
-    if (!pace.playing || this.#hasNews || nowMs - this.#panelsMs >= intervalMs) {
+    const hasMoved = frame.view.by_hand && notices.length > 0;
+    if (!pace.playing || this.#hasNews || hasMoved || nowMs - this.#panelsMs >= intervalMs) {
       this.#hasNews = false;
       this.#panelsMs = nowMs;
       const journal = withNotices(
@@ -209,7 +215,8 @@ export class Presenter implements FrameSink {
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { store, status, pace } = this.#uses;
     if (!pace.isHalting) {
-      this.#harm = pace.playing ? this.#harmIn(view, notices) : undefined;
+      const goesOn = pace.playing || (view.by_hand && notices.length > 0);
+      this.#harm = goesOn ? this.#harmIn(view, notices) : undefined;
     }
     const harm = this.#harm;
     pace.isHalting = harm !== undefined && pace.delaysHalt;

@@ -97,6 +97,10 @@ export class Selection {
 
   /** Selects a replica, or takes it out of the selection. */
   toggle(replica: number): void {
+    // The selection serves only to partition the network.
+    if (this.#uses.live.run?.scenario.by_hand) {
+      return;
+    }
     this.#uses.poster.enter();
     const { selected } = this.#uses.store.state;
     const rest = selected.filter((other) => other !== replica);

@@ -46,7 +46,11 @@ export function framePicture(
   const { view } = frame;
   const { inspected, playing, selected, aliases } = state;
   const captionNumber = state.line?.captionNumber;
-  const isFast = playing && !reducedMotion && (!isFollowable(tempo) || Boolean(narrator?.isFast));
+  const isFast =
+    playing &&
+    !reducedMotion &&
+    !view.by_hand &&
+    (!isFollowable(tempo) || Boolean(narrator?.isFast));
   const scene = sceneOf(frame, run.details, {
     parts,
     speed: tempo,
@@ -59,6 +63,7 @@ export function framePicture(
     marksLogs: !filter && !isFast,
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
+    pointed: [state.pointedMessage, inspected?.kind === "message" ? inspected.id : undefined],
     step: state.guide?.at ?? (captionNumber === undefined ? undefined : captionNumber - 1),
     ...filter,
   });

@@ -21,6 +21,8 @@ export interface SceneOptions extends SceneFilter {
   readonly nowMs?: number;
   /** The replica that the reader inspects. */
   readonly watched?: number | undefined;
+  /** The IDs of the messages that the reader points at or inspects. */
+  readonly pointed?: readonly (number | undefined)[];
 }
 
 /** The details that a scene omits or adds, so that it suits an accompanying text. */

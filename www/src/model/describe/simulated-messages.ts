@@ -4,7 +4,12 @@ import { type MessageDetail, MessageField, type View } from "../../../pkg/raftar
 import { figureWords, fullWords, lostWords } from "../../base/text/message-words.js";
 import { IS_REPLY } from "../../base/text/messages.js";
 import { say } from "../../base/text/say.js";
-import { countMessages, type InFlight, readMessages } from "../../base/wasm/in-flight.js";
+import {
+  countMessages,
+  type InFlight,
+  readMessages,
+  sendingTimes,
+} from "../../base/wasm/in-flight.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import type { Message } from "../../picture/scene/scene.js";
 import type { Loss } from "../../picture/scene/spotlight.js";
@@ -20,12 +25,18 @@ const WORDED_MAX = 64;
 /** A message starts to fade at this part of its way to the place where it is lost. */
 const FADES_FROM = 0.6;
 
+/** A message of a run by hand waits at this part of its way. */
+const WAITING_SHARE = 0.5;
+
 export function messagesOf(
   frame: Frame,
   details: DetailCache,
-  { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step }: SceneOptions,
+  { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step, pointed = [] }: SceneOptions,
 ): Message[] {
   const { view, messages: rows, nowUs } = frame;
+  if (view.by_hand) {
+    return waitingMessages(frame, details, pointed, hidesTerms);
+  }
   const isWorded =
     !isFast && view.replicas.length <= LINKED_MAX && (wordsOf || countMessages(rows) <= WORDED_MAX);
   const awaited = step === undefined ? [] : messagesUnder(step, details.storyMessages(view));
@@ -62,6 +73,23 @@ export function messagesOf(
       label: awaitedWords(it.message, view),
     }));
   return [...losses.map(lostMessage), ...arrived, ...messages];
+}
+
+/** In a run by hand, the messages would pile up. So only those of the latest move are drawn, and the `pointed` ones. */
+function waitingMessages(
+  { view, messages }: Frame,
+  details: DetailCache,
+  pointed: readonly (number | undefined)[],
+  hidesTerms: boolean | undefined,
+): Message[] {
+  const times = sendingTimes(messages);
+  return readMessages(messages, Infinity)
+    .filter(({ id }, place) => times[place] === view.now_us || pointed.includes(id))
+    .map((message) => {
+      const detail = view.replicas.length <= LINKED_MAX ? details.message(message.id) : undefined;
+      const label = detail ? awaitedWords(detail, view) : [];
+      return { ...bareMessage(message, hidesTerms), share: WAITING_SHARE, label };
+    });
 }
 
 function bareMessage(

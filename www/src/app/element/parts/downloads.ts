@@ -5,7 +5,7 @@ import { loadFor } from "../../../cluster/controls/later-code.js";
 import type { Controller } from "../../../model/core/controller.js";
 import type { State } from "../../../model/core/state.js";
 import { layoutIn } from "../options.js";
-import { CONTROLS, INSTRUMENTS, LESSONS, PANELS } from "./groups.js";
+import { CONTROLS, INSTRUMENTS, LESSONS, NETWORK, PANELS } from "./groups.js";
 
 export class Downloads {
   readonly #controller: Controller;
@@ -76,6 +76,9 @@ export class Downloads {
       return;
     }
     void this.get(CONTROLS);
+    if (state.run?.scenario.by_hand) {
+      void this.get(NETWORK);
+    }
     if (this.#wantsPanels || showsPanel(state)) {
       void this.get(PANELS);
       if (state.instruments) {

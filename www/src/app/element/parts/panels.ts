@@ -8,6 +8,7 @@ import { RaftScenarios } from "../../../cluster/menus/raft-scenarios.js";
 import { RaftInspector } from "../../../cluster/panels/inspector/inspector.js";
 import { RaftWhy } from "../../../cluster/panels/inspector/raft-why.js";
 import { RaftLegend } from "../../../cluster/panels/legend.js";
+import { RaftMessages } from "../../../cluster/panels/network/raft-messages.js";
 import { RaftMembershipPanel } from "../../../cluster/panels/settings/membership-panel.js";
 import { RaftNetworkPanel } from "../../../cluster/panels/settings/network-panel.js";
 import { RaftProtocolPanel } from "../../../cluster/panels/settings/protocol-panel.js";
@@ -32,6 +33,7 @@ export const PARTS = {
   "raft-logs": RaftLogs,
   "raft-logs-dialog": RaftLogsDialog,
   "raft-membership-panel": RaftMembershipPanel,
+  "raft-messages": RaftMessages,
   "raft-network-panel": RaftNetworkPanel,
   "raft-protocol-panel": RaftProtocolPanel,
   "raft-snippet": RaftSnippet,

@@ -2,14 +2,7 @@
 import words from "../../../../../src/text/en/happenings.json" with { type: "json" };
 import messages from "../../../../../src/text/en/messages.json" with { type: "json" };
 import notices from "../../../../../src/text/en/notices.json" with { type: "json" };
-import type {
-  Decision,
-  Happening,
-  MessageSummary,
-  Outcome,
-  Place,
-  What,
-} from "../../../../pkg/raftarium.js";
+import type { Happening, MessageSummary, Outcome, Place, What } from "../../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { comparesLengths, type Rules } from "../../wasm/rules.js";
@@ -19,6 +12,7 @@ import {
   answerText,
   clientName,
   count,
+  endpointName,
   labelled,
   operationText,
   remarked,
@@ -28,12 +22,12 @@ import {
 } from "../names.js";
 import { joined, say } from "../say.js";
 import { decisionText } from "./decisions.js";
-import { endpointName, lossCauses, noticeText } from "./notices.js";
+import { lossCauses, noticeText } from "./notices.js";
 import { refusalText } from "./refusals.js";
 
 /**
- * Returns an event as a sentence that names where it occurred. The sentence of a decision depends on
- * the `next` event of the graph.
+ * Returns an event as a sentence that names where it occurred. The sentence of a decision or an
+ * action depends on the `next` event of the graph.
  */
 export function happeningText(
   { place, what, at_us, event }: Happening,
@@ -42,11 +36,7 @@ export function happeningText(
 ): string {
   const byLength =
     typeof place === "object" && "replica" in place && comparesLengths(rules, place.replica);
-  const nextDecision = typeof next === "object" && "decided" in next ? next.decided : undefined;
-  const text = match<What, string>(
-    what,
-    SENTENCES(place, { at_us, event }, nextDecision, byLength),
-  );
+  const text = match<What, string>(what, SENTENCES(place, { at_us, event }, next, byLength));
   return sentenceCase(text);
 }
 
@@ -64,25 +54,19 @@ export function placeName(place: Place): string {
 const SENTENCES = (
   place: Place,
   when: { at_us: number; event: number },
-  nextDecision: Decision | undefined,
+  next: What | undefined,
   byLength: boolean,
 ): Cases<What, string> => {
   const who = placeName(place);
   const you = typeof place === "object" && "client" in place && place.client === PERSON;
+  const nextDecision = typeof next === "object" && "decided" in next ? next.decided : undefined;
   return {
     // --- messages ---
     sent: (summary) =>
       you
         ? say(words.you_sent, { message: summaryText(summary), to: endpointName(summary.to) })
         : say(words.sent, { who, message: summaryText(summary), to: endpointName(summary.to) }),
-    received: ({ letter: summary, outcome }) => {
-      const message = summaryText(summary);
-      const from = endpointName(summary.from);
-      const receipt = you
-        ? say(words.you_received, { message, from })
-        : say(words.received, { who, message, from });
-      return match(outcome, outcomes(receipt));
-    },
+    received: ({ letter: summary, outcome }) => receiptText(summary, outcome),
     lost: ({ letter: summary, cause }) =>
       say(notices.message_lost, {
         message: summaryText(summary),
@@ -156,10 +140,29 @@ const SENTENCES = (
         : say(words.session_renewed, { who, session }),
 
     // --- outside ---
-    done: (action) => actionText(action),
+    done: (action) => actionText(action, undefined, messageIn(next)),
     noted: (event) => noticeText({ ...when, what: event }),
   };
 };
+
+/** Says that a message's receiver gets it, and whether that receiver ignores it. */
+export function receiptText(summary: MessageSummary, outcome: Outcome): string {
+  const { to } = summary;
+  const [message, from] = [summaryText(summary), endpointName(summary.from)];
+  const receipt =
+    "client" in to && to.client === PERSON
+      ? say(words.you_received, { message, from })
+      : say(words.received, { who: endpointName(to), message, from });
+  return sentenceCase(match(outcome, outcomes(receipt)));
+}
+
+/** Returns the message that an event receives or loses. */
+function messageIn(what: What | undefined): MessageSummary | undefined {
+  if (typeof what !== "object") {
+    return undefined;
+  }
+  return "received" in what ? what.received.letter : "lost" in what ? what.lost.letter : undefined;
+}
 
 /** Describes a message, such as "AppendEntries (2 entries up to 7, term 3)". */
 export function summaryText({ kind, term, number, entries, duplicate }: MessageSummary): string {

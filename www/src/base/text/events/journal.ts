@@ -67,7 +67,10 @@ function lineOf(notice: Notice, tickUs: number | undefined): JournalLine {
     get text() {
       const language = currentLanguage();
       if (made?.language !== language) {
-        const text = "done" in what ? actionText(what.done.action, tickUs) : noticeText(notice);
+        const text =
+          "done" in what
+            ? actionText(what.done.action, tickUs, what.done.message?.summary)
+            : noticeText(notice);
         made = { language, text };
       }
       return made.text;

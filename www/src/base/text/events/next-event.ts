@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/happenings.json" with { type: "jso
 import timeline from "../../../../../src/text/en/timeline.json" with { type: "json" };
 import type { Action, LinkView, LossCause, Simulation, View } from "../../../../pkg/raftarium.js";
 import { Due } from "../../../../pkg/raftarium.js";
-import { findMessage, type InFlight } from "../../wasm/in-flight.js";
+import { findMessage, type InFlight, messageIdIn } from "../../wasm/in-flight.js";
 import { actionText } from "../actions.js";
 import { messageText } from "../messages.js";
 import { replicaName, sentence } from "../names.js";
@@ -72,5 +72,11 @@ function dueText(action: Action, simulation: Simulation): string {
       ? say(words.message_lost, { message: messageText(message) })
       : words.some_message_lost;
   }
-  return actionText(action);
+  const id = messageIdIn(action);
+  const { shown } = simulation.branches();
+  return actionText(
+    action,
+    undefined,
+    id === undefined ? undefined : simulation.messageAt(shown, simulation.events, id),
+  );
 }

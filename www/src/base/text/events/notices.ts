@@ -4,13 +4,7 @@
  */
 import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../../src/text/en/notices.json" with { type: "json" };
-import type {
-  BrokenLease,
-  Endpoint,
-  LossCause,
-  Notice,
-  TraceEvent,
-} from "../../../../pkg/raftarium.js";
+import type { BrokenLease, LossCause, Notice, TraceEvent } from "../../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { actionText, actionWeight, isRoutine, type Weight } from "../actions.js";
@@ -20,13 +14,14 @@ import {
   bytesText,
   clientName,
   duration,
+  endpointName,
   labelled,
   membershipText,
   operationText,
   replicaName,
   sentence,
 } from "../names.js";
-import { count, counted, joined, say, worded } from "../say.js";
+import { counted, joined, say, worded } from "../say.js";
 import { changeText, keepText, transferText } from "./decisions.js";
 import { refusalText } from "./refusals.js";
 import { violationText } from "./violations.js";
@@ -92,10 +87,9 @@ const NOTICES: Cases<TraceEvent, string> = {
     say(words.membership_committed_in_full, { membership: membershipText(membership) }),
 
   // --- messages and clients ---
-  message_refused: ({ replica, message, refusal }) =>
+  message_refused: ({ replica, refusal }) =>
     say(words.message_refused_in_full, {
       replica: replicaName(replica),
-      message: count(message),
       refusal: refusalText(refusal),
     }),
   message_lost: ({ from, to, kind, cause }) =>
@@ -105,14 +99,19 @@ const NOTICES: Cases<TraceEvent, string> = {
       to: endpointName(to),
       cause: lossCauses()[cause],
     }),
-  answered: ({ client, replica, operation, answer, took_us }) =>
-    say(words.answered_in_full, {
-      replica: replicaName(replica),
-      client: ownerName(client),
-      operation: operationText(operation),
-      answer: answerText(answer),
-      time: duration(took_us),
-    }),
+  answered: ({ client, replica, operation: asked, answer: given, took_us, by_hand }) => {
+    const [operation, answer] = [operationText(asked), answerText(given)];
+    const [name, owner] = [replicaName(replica), ownerName(client)];
+    return by_hand
+      ? say(words.answered_by_hand_in_full, { replica: name, client: owner, operation, answer })
+      : say(words.answered_in_full, {
+          replica: name,
+          client: owner,
+          operation,
+          answer,
+          time: duration(took_us),
+        });
+  },
   gave_up: ({ client, operation, attempts }) =>
     client === PERSON
       ? say(words.gave_up_you, {
@@ -128,7 +127,7 @@ const NOTICES: Cases<TraceEvent, string> = {
     say(words.session_renewed_in_full, { client: ownerName(client), session }),
 
   // --- outside actions ---
-  done: ({ action }) => actionText(action),
+  done: ({ action, message }) => actionText(action, undefined, message?.summary),
   skipped: ({ action }) => say(words.skipped_in_full, { action: actionText(action) }),
 
   // --- alarms ---
@@ -211,10 +210,6 @@ export function isAlarming({ what }: Notice): boolean {
 
 function ownerName(client: number): string {
   return client === PERSON ? words.your : say(words.of_client, { client: clientName(client) });
-}
-
-export function endpointName(end: Endpoint): string {
-  return "replica" in end ? replicaName(end.replica) : clientName(end.client);
 }
 
 /** Describes a stale read without its cause. */

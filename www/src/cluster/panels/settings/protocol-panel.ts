@@ -10,7 +10,12 @@ import type {
   Timers,
   View,
 } from "../../../../pkg/raftarium.js";
-import { driftOf, readModeName, readModeNames, readModeOf } from "../../../base/text/read-modes.js";
+import {
+  driftOf,
+  offeredReadModes,
+  readModeName,
+  readModeOf,
+} from "../../../base/text/read-modes.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
@@ -36,10 +41,12 @@ export class RaftProtocolPanel extends Part {
       return nothing;
     }
     const { protocol, timing, snapshots } = view;
-    return html`${this.#protocol(protocol)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance()}`;
+    return view.by_hand
+      ? html`${this.#protocol(protocol, false)} ${this.#snapshots(snapshots)}`
+      : html`${this.#protocol(protocol, true)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance()}`;
   }
 
-  #protocol(protocol: DeepRequired<Protocol>) {
+  #protocol(protocol: DeepRequired<Protocol>, isTimed: boolean) {
     const set = (change: Partial<Protocol>) => {
       const changed = withProtocol<Protocol>(protocol, change);
       this.#attempt({ set_protocol: { replica: undefined, protocol: changed } });
@@ -50,8 +57,8 @@ export class RaftProtocolPanel extends Part {
       <h2 id="protocol">${words.protocol}</h2>
       <p class="muted">${words.protocol_about}</p>
       <div class="fields" role="group" aria-labelledby="protocol">
-        ${checkField(words.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote }))}
-        ${checkField(words.check_quorum, protocol.check_quorum, (check_quorum) => set({ check_quorum }))}
+        ${isTimed ? checkField(words.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote })) : nothing}
+        ${isTimed ? checkField(words.check_quorum, protocol.check_quorum, (check_quorum) => set({ check_quorum })) : nothing}
         ${choiceField(
           words.entries_go_to,
           protocol.replication,
@@ -70,7 +77,7 @@ export class RaftProtocolPanel extends Part {
           { max: 16_384, step: "any" },
           (kibi) => set({ window_bytes: Math.round(kibi * 1024) }),
         )}
-        ${choiceField(words.reads, readModeName(reads), readModeNames(), (name) =>
+        ${choiceField(words.reads, readModeName(reads), offeredReadModes(isTimed), (name) =>
           set({ reads: readModeOf(name, drift) }),
         )}
         ${
@@ -83,12 +90,16 @@ export class RaftProtocolPanel extends Part {
               )
             : nothing
         }
-        ${numberField(
-          words.requests_wait_ms,
-          protocol.request_wait_us / 1000,
-          { max: 60_000, step: "any" },
-          (ms) => set({ request_wait_us: Math.round(ms * 1000) }),
-        )}
+        ${
+          isTimed
+            ? numberField(
+                words.requests_wait_ms,
+                protocol.request_wait_us / 1000,
+                { max: 60_000, step: "any" },
+                (ms) => set({ request_wait_us: Math.round(ms * 1000) }),
+              )
+            : nothing
+        }
       </div>
       ${
         protocol.pre_vote && !protocol.check_quorum

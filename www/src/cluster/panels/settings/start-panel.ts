@@ -95,10 +95,10 @@ export class RaftStartPanel extends Part {
       <details>
       <summary>${words.restart_more}</summary>
       <div class="fields">
-        ${numberField(words.tick_ms, tick_us / 1000, { min: 0.1, max: 10_000, step: "any" }, (ms) => this.#set({ tick_us: Math.round(ms * 1000) }))}
+        ${view.by_hand ? nothing : numberField(words.tick_ms, tick_us / 1000, { min: 0.1, max: 10_000, step: "any" }, (ms) => this.#set({ tick_us: Math.round(ms * 1000) }))}
         ${this.#flawField(flaws)}
       </div>
-      ${timingNote(timing, delaysOf(run, view))}
+      ${view.by_hand ? nothing : timingNote(timing, delaysOf(run, view))}
       </details>
       <p class="buttons">
         <button class="primary" @click=${start}>${words.restart}</button>

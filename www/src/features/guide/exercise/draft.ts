@@ -6,6 +6,7 @@ import words from "../../../../../src/text/en/exercise.json" with { type: "json"
 import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
+import { MOVE_US } from "../../../base/wasm/move.js";
 import type { Script } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
 import {
@@ -13,6 +14,7 @@ import {
   type GoalName,
   type Group,
   goalOf,
+  groupsFor,
   isAllowed,
   type KnownGoal,
   nameOf,
@@ -24,6 +26,10 @@ const WRITE = "x=1";
 const SECONDS = 5;
 /** The time that students get beyond the time that the teacher took. */
 const SPARE_SECONDS = 3;
+/** In a run by hand, students get twice as many moves as the teacher made, within these bounds. */
+export const MOVES = { least: 1, usual: 20, most: 500 };
+/** The groups without which a run by hand is hard to play. */
+const USUAL_BY_HAND: readonly Group[] = ["crash", "timers", "heartbeat", "wake", "deliver", "tidy"];
 
 /** The actions applied to a run, in order. */
 export type Done = NonNullable<Recording["interventions"]>;
@@ -61,6 +67,8 @@ export interface Draft {
   readonly write: string;
   readonly may: readonly string[];
   readonly actions: number | undefined;
+  readonly isByHand: boolean;
+  /** The time limit. In a run by hand, it limits the moves. */
   readonly seconds: number;
   readonly hints: readonly string[];
   readonly ownSeed: boolean;
@@ -68,9 +76,22 @@ export interface Draft {
 
 export function basisOf(run: Recording, shownUs: number): Basis {
   const opening = openingOf(run);
-  const recording = opening ? withActionsAfter(opening, run) : run;
+  const recording = opening ? withActionsAfter(opening, run) : withoutUnplayedMoves(run, shownUs);
   const nowUs = Math.max(Math.round(shownUs), opening?.endUs ?? 0);
   return { recording, done: recording.interventions ?? [], opening, nowUs };
+}
+
+/** Leaves out the opening moves of a run by hand that the teacher has not played, since no student would. */
+function withoutUnplayedMoves(run: Recording, shownUs: number): Recording {
+  const { scenario, interventions: [first] = [] } = run;
+  const endUs = first ? usBefore(first, run) : shownUs;
+  const actions = scenario.actions?.filter(({ at_us }) => at_us <= endUs);
+  return scenario.by_hand && actions ? { ...run, scenario: { ...scenario, actions } } : run;
+}
+
+/** Returns the time at which an action was chosen. A move of a run by hand occurs later. */
+export function usBefore({ at_us }: Done[number], { scenario }: Recording): number {
+  return scenario.by_hand ? at_us - MOVE_US : at_us;
 }
 
 /** Returns the exercise as the text of a lesson file. */
@@ -130,10 +151,14 @@ export function freshDraft(basis: Basis): Draft {
   const { recording, done: all, opening, nowUs } = basis;
   const before = opening?.actions ?? 0;
   const done = all.slice(before);
-  const fromUs = opening?.endUs ?? done[0]?.at_us ?? nowUs;
+  const isByHand = Boolean(recording.scenario.by_hand);
+  const fromUs = opening?.endUs ?? (done[0] ? usBefore(done[0], recording) : nowUs);
   const tookS = ((done.at(-1)?.at_us ?? fromUs) - fromUs) / 1e6;
-  const used = Object.values(ALLOWED).filter((names) =>
-    done.some(({ action }) => names.some((name) => isCalled(action, name))),
+  const moves = Math.min(MOVES.most, Math.max(MOVES.usual, 2 * done.length));
+  const used = groupsFor(isByHand).filter(
+    (group) =>
+      (isByHand && USUAL_BY_HAND.includes(group)) ||
+      done.some(({ action }) => ALLOWED[group].some((name) => isCalled(action, name))),
   );
   return withGoal("two_leaders", {
     original: undefined,
@@ -143,9 +168,14 @@ export function freshDraft(basis: Basis): Draft {
     before,
     goal: {},
     write: lastWrite(basis),
-    may: (used.length > 0 ? used : [ALLOWED.crash, ALLOWED.links]).flat(),
+    may: (used.length > 0 ? used : (["crash", "links"] as const)).flatMap(
+      (group) => ALLOWED[group],
+    ),
     actions: undefined,
-    seconds: Math.max(SECONDS, Math.ceil(tookS) + SPARE_SECONDS),
+    isByHand,
+    seconds: isByHand
+      ? (moves * MOVE_US) / 1e6
+      : Math.max(SECONDS, Math.ceil(tookS) + SPARE_SECONDS),
     hints: [],
     ownSeed: false,
   });
@@ -193,6 +223,7 @@ export function draftOf(
     write: nameOf(goal)?.write ?? write,
     may: step.may,
     actions,
+    isByHand: Boolean(lesson.recording.scenario.by_hand),
     seconds: (until_us - fromUs) / 1e6,
     hints,
     ownSeed: lesson.own_seed ?? false,

@@ -3,10 +3,17 @@ import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { seconds } from "../../../base/text/names.js";
-import { pressesOf, pressText } from "../../../base/text/presses.js";
+import { type ActionContext, pressesOf, pressText } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
-import { type Basis, type Draft, goalText } from "./draft.js";
-import { GOAL_NAMES, type GoalName, type Group, isAboutWrite, withoutGroups } from "./goals.js";
+import { type Basis, type Draft, goalText, MOVES, usBefore } from "./draft.js";
+import {
+  type GoalName,
+  type Group,
+  goalNamesFor,
+  groupsFor,
+  isAboutWrite,
+  withoutGroups,
+} from "./goals.js";
 import { ACTIONS, EXAMPLE, SECONDS, type Values } from "./values.js";
 
 /**
@@ -58,7 +65,7 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
     <label class="field">
       <span>${words.goal}</span>
       <select name="goal">
-        ${[...GOAL_NAMES, "own" as const].map((name) => {
+        ${[...goalNamesFor(draft.isByHand), "own" as const].map((name) => {
           const text = goalText(name, draft);
           return html`<option value=${name} .selected=${live(name === values.goal)}>
             ${isReached(name) ? say(words.reached, { goal: text }) : text}
@@ -92,16 +99,27 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
     <div class="field">
       <span id="may">${words.may}</span>
       <fieldset aria-labelledby="may" title=${words.may_about}>
-        ${Object.entries(words.allowed).map(([name, text]) => {
-          const checked = values.may.includes(name as Group);
-          return html`<label>
-            <input type="checkbox" name="may" value=${name} .checked=${live(checked)} /> ${text}
-          </label>`;
-        })}
+        ${[...new Set([...groupsFor(draft.isByHand), ...values.may])].map(
+          (name) => html`<label>
+            <input type="checkbox" name="may" value=${name} .checked=${live(values.may.includes(name))} /> ${words.allowed[name]}
+          </label>`,
+        )}
         ${others.length > 0 ? html`<span class="muted">${say(words.also_allowed, { names: others.join(", ") })}</span>` : nothing}
       </fieldset>
     </div>
+    ${draft.isByHand ? movesField(values) : limitFields(values)}
     <label class="field">
+      <span>${words.hints}</span>
+      <textarea name="hints" rows="2" .value=${live(values.hints)}></textarea>
+    </label>
+    <label class="wide">
+      <input name="own_seed" type="checkbox" .checked=${live(values.ownSeed)} /> ${words.own_seed}
+    </label>
+  </form>`;
+}
+
+function limitFields(values: Values) {
+  return html`<label class="field">
       <span>${words.actions}</span>
       <input
         name="actions"
@@ -115,15 +133,14 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
     <label class="field">
       <span>${words.seconds}</span>
       <input name="seconds" type="number" min=${SECONDS.least} max=${SECONDS.most} step="any" required .value=${live(values.seconds)} />
-    </label>
-    <label class="field">
-      <span>${words.hints}</span>
-      <textarea name="hints" rows="2" .value=${live(values.hints)}></textarea>
-    </label>
-    <label class="wide">
-      <input name="own_seed" type="checkbox" .checked=${live(values.ownSeed)} /> ${words.own_seed}
-    </label>
-  </form>`;
+    </label>`;
+}
+
+function movesField({ moves }: Values) {
+  return html`<label class="field">
+    <span>${words.moves}</span>
+    <input name="moves" type="number" min=${MOVES.least} max=${MOVES.most} required .value=${live(moves)} />
+  </label>`;
 }
 
 /** Says which step of a longer lesson the fields change. */
@@ -150,15 +167,15 @@ export function beginningsOf(
   { recording, done, opening, nowUs }: Basis,
   first: Draft,
   chosen: Values["beginning"] | undefined,
+  run: ActionContext,
 ): Beginning[] {
   const own = pressesOf(done.slice(opening?.actions));
   const actions = own
     .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
     .map((press) => {
-      const { at_us } = press[0];
-      const action = pressText(press, recording.scenario.timing?.tick_us);
-      const text = say(words.before, { time: seconds(at_us), action });
-      return { before: done.indexOf(press[0]), fromUs: at_us, text };
+      const fromUs = usBefore(press[0], recording);
+      const text = say(words.before, { time: seconds(fromUs), action: pressText(press, run) });
+      return { before: done.indexOf(press[0]), fromUs, text };
     });
   const { original, before, fromUs } = first;
   const all = [

@@ -30,6 +30,11 @@ const GOALS: Record<Exclude<GoalName, "own">, (write: string) => Goal> = {
 export type KnownGoal = keyof typeof GOALS;
 export const GOAL_NAMES = Object.keys(GOALS) as readonly KnownGoal[];
 
+/** Returns the predefined goals that suit a run. In a run by hand, nothing can hold for a while. */
+export function goalNamesFor(isByHand: boolean): readonly KnownGoal[] {
+  return GOAL_NAMES.filter((name) => !isByHand || !goalOf(name, "").hold);
+}
+
 /** True if the goal is about a write, which the goal's text names. */
 export function isAboutWrite(name: GoalName): boolean {
   return name === "saved" || name === "uncommitted" || name === "replaced";
@@ -69,10 +74,23 @@ export const ALLOWED: Record<Group, readonly string[]> = {
   pause: ["pause", "resume"],
   links: ["links"],
   timers: ["timers"],
+  heartbeat: ["heartbeat"],
+  wake: ["wake"],
+  deliver: ["deliver"],
+  tidy: ["drop", "drop_all", "duplicate"],
   messages: ["drop", "hold", "release", "duplicate"],
   transfer: ["transfer_leadership"],
   disks: ["forget_vote", "lose_entries"],
 };
+
+const ONLY_BY_HAND: readonly Group[] = ["heartbeat", "wake", "tidy"];
+const NEVER_BY_HAND: readonly Group[] = ["links", "messages"];
+
+/** Returns the groups that suit a run. */
+export function groupsFor(isByHand: boolean): Group[] {
+  const unsuited = isByHand ? NEVER_BY_HAND : ONLY_BY_HAND;
+  return (Object.keys(ALLOWED) as Group[]).filter((group) => !unsuited.includes(group));
+}
 
 /**
  * Returns the action names in `may` that no ticked checkbox covers, such as `clocks`, or `crash`

@@ -25,8 +25,8 @@ import { isExercise } from "./exercise.js";
 import { type Beginning, beginningsOf, fields, liesIn } from "./fields.js";
 import { formStyles } from "./form.css.js";
 import {
-  GOAL_NAMES,
   type GoalName,
+  goalNamesFor,
   goalOf,
   isAboutWrite,
   type KnownGoal,
@@ -225,7 +225,7 @@ export class RaftExerciseDialog extends Part {
 
   /** True if the teacher's actions reach this goal, and the goal is not reached without them. */
   #isReached(name: GoalName): boolean {
-    const at = GOAL_NAMES.indexOf(name as KnownGoal);
+    const at = goalNamesFor(this.draft.isByHand).indexOf(name as KnownGoal);
     return isSeen(this.reached[at]) && !isSeen(this.alone[at]);
   }
 
@@ -253,9 +253,10 @@ export class RaftExerciseDialog extends Part {
   readonly #open = () => {
     const { controller } = this;
     controller.pause();
-    const recording = controller.run?.look((world) => world.recording());
+    const { run } = controller;
+    const recording = run?.look((world) => world.recording());
     const nowUs = controller.frame?.nowUs;
-    if (!recording || nowUs === undefined) {
+    if (!run || !recording || nowUs === undefined) {
       return;
     }
     const basis = basisOf(recording, nowUs);
@@ -273,7 +274,7 @@ export class RaftExerciseDialog extends Part {
     this.#hasOwnText = kept !== undefined && !(name && withGoal(name, kept).say === kept.say);
     this.draft = kept ?? freshDraft(basis);
     this.#look(basis);
-    const reached = GOAL_NAMES.find((name) => this.#isReached(name));
+    const reached = goalNamesFor(this.draft.isByHand).find((name) => this.#isReached(name));
     if (!kept && reached) {
       this.draft = withGoal(reached, this.draft);
       this.#look(basis);
@@ -284,7 +285,7 @@ export class RaftExerciseDialog extends Part {
     if (beginning && !liesIn(basis, beginning)) {
       this.#typing.values = others;
     }
-    this.#beginnings = beginningsOf(basis, this.#first, this.#typing.values.beginning);
+    this.#beginnings = beginningsOf(basis, this.#first, this.#typing.values.beginning, run);
     this.trial = undefined;
     this.#failedTask = undefined;
     this.basis = basis;
@@ -321,7 +322,10 @@ export class RaftExerciseDialog extends Part {
   /** Computes which goals are reached with the teacher's actions, and which without any action. */
   #look(basis: Basis): void {
     const { draft } = this;
-    const goals = [...GOAL_NAMES.map((name) => goalOf(name, draft.write)), draft.goal];
+    const goals = [
+      ...goalNamesFor(this.draft.isByHand).map((name) => goalOf(name, draft.write)),
+      draft.goal,
+    ];
     const lengthUs = Math.min(draft.seconds, SECONDS_MAX) * 1e6;
     const span = { from_us: draft.fromUs, to_us: draft.fromUs + lengthUs };
     // Simulate to the end of the exercise's time, so that the teacher need not wait for the actions

@@ -25,7 +25,7 @@ import type { Subject } from "../../../picture/scene/subject.js";
 import { isSameMove } from "../fairness.js";
 import type { Script, Step } from "../guide-state.js";
 import { offeredIn } from "../offered.js";
-import { type Basis, type Draft, fileOf } from "./draft.js";
+import { type Basis, type Draft, fileOf, usBefore } from "./draft.js";
 
 /** A student's press. */
 export interface Move {
@@ -61,7 +61,7 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
     const presses = pressesOf(basis.done.slice(draft.before));
     const misled = new Map<number, Target>();
     for (const press of presses.filter(([{ at_us }]) => at_us <= (step?.task?.until_us ?? 0))) {
-      goOn(world, Math.max(press[0].at_us, draft.fromUs));
+      goOn(world, Math.max(usBefore(press[0], basis.recording), draft.fromUs));
       for (const wanted of isOver() ? [] : wantedFor(press, world.view(), misled)) {
         const move = step && withControl(wanted, step, world);
         lacksControl ||= !move;
@@ -138,6 +138,9 @@ export function withControl(move: Move, step: Step, world: Simulation): Move | u
   if ((isPut && hasForm) || step.task?.offers.some((offer) => isSameMove(offer.do, action))) {
     return move;
   }
+  if ("drop_all" in action) {
+    return world.view().by_hand && step.may.includes("drop_all") ? move : undefined;
+  }
   const menu = menusFor(action, world).find(({ items }) =>
     offeredIn(step, items).some((item) => isSameMove(item.action, action)),
   );
@@ -154,7 +157,7 @@ function menusFor(action: Action, world: Simulation): { subject: Subject; items:
     return [{ subject: { kind: "link", from, to }, items: linkActions({ from, to }, view) }];
   }
   if (message) {
-    return [{ subject: { kind: "message", id }, items: messageActions(message) }];
+    return [{ subject: { kind: "message", id }, items: messageActions(message, view) }];
   }
   if (clientView) {
     return [{ subject: { kind: "client", id: client }, items: clientActions(clientView, view) }];

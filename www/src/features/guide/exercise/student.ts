@@ -62,7 +62,7 @@ export function numberForm({ guide, state }: GuidedController) {
  * Returns the buttons for a graded task or for the end of an exercise. Returns `undefined` if the
  * guide's usual buttons should be shown instead. A student gets the hints, but never the solution.
  */
-export function exerciseButtons({ guide }: GuidedController, state: GuideState) {
+export function exerciseButtons({ guide, run }: GuidedController, state: GuideState) {
   const { hints, solved, lesson, at, ended, made, phase, rests, exercise } = state;
   const task = lesson.steps[at]?.task;
   const hasSteps = lesson.steps.length > 1;
@@ -84,9 +84,10 @@ export function exerciseButtons({ guide }: GuidedController, state: GuideState) 
     html`<button class="plain" aria-label=${label} @click=${act}>${icon} <span>${label}</span></button>`;
 
   // In a student's own cluster the right moment to act may come later, so time can run before the first move.
-  const other = isFresh
-    ? { label: words.let_time_run, icon: playIcon, act: () => guide.letRun() }
-    : { label: guideWords.start_again, icon: restartIcon, act: () => guide.resume() };
+  const other =
+    isFresh && !run?.scenario.by_hand
+      ? { label: words.let_time_run, icon: playIcon, act: () => guide.letRun() }
+      : { label: guideWords.start_again, icon: restartIcon, act: () => guide.resume() };
   const main =
     counts && goesOn
       ? big(html`${guideWords.next} ${nextIcon}`, () => guide.next(), "big")

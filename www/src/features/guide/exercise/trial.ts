@@ -98,8 +98,10 @@ export async function tryNumbers(
       leader: undefined,
     }));
     const moves = way?.step === step ? way.moves : written;
-    // A solution that refers to a message by its ID cannot be replayed with another seed.
-    const fits = moves.length > 0 && !JSON.stringify(moves).includes('"message":');
+    // A solution that refers to a message by its ID cannot be replayed with another seed, except in a run by hand.
+    const namesMessages =
+      !original.recording.scenario.by_hand && JSON.stringify(moves).includes('"message":');
+    const fits = moves.length > 0 && !namesMessages;
     // A written solution may name a replica by its role, which no button does.
     const controls = moves === written ? undefined : (original as Script).steps[step];
     return { step, task, controls, moves: fits ? moves : undefined };

@@ -2,7 +2,8 @@
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import { errorText, isSimulationError } from "../../../base/wasm/errors.js";
-import type { Draft } from "./draft.js";
+import { MOVE_US } from "../../../base/wasm/move.js";
+import { type Draft, MOVES } from "./draft.js";
 import {
   ALLOWED,
   type GoalName,
@@ -28,6 +29,8 @@ export interface Values {
   readonly may: readonly Group[];
   readonly actions: string;
   readonly seconds: string;
+  /** The limit of a run by hand, in place of `seconds`. */
+  readonly moves: string;
   readonly hints: string;
   readonly ownSeed: boolean;
 }
@@ -44,6 +47,7 @@ export function valuesOf(draft: Draft): Values {
     may: (Object.keys(ALLOWED) as Group[]).filter((group) => isAllowed(group, draft.may)),
     actions: String(draft.actions ?? ""),
     seconds: String(draft.seconds),
+    moves: String(Math.floor(Math.round(draft.seconds * 1e6) / MOVE_US)),
     hints: draft.hints.join("\n"),
     ownSeed: draft.ownSeed,
   };
@@ -64,7 +68,7 @@ export function draftWith(values: Values, first: Draft): Draft {
     write: write.includes("=") ? write : first.write,
     may: [...new Set([...checked, ...withoutGroups(first.may)])],
     actions: values.actions === "" ? undefined : Number(values.actions),
-    seconds: Number(values.seconds),
+    seconds: first.isByHand ? (Number(values.moves) * MOVE_US) / 1e6 : Number(values.seconds),
     hints: values.hints
       .trim()
       .split(/\s*\n\s*/)
@@ -74,11 +78,18 @@ export function draftWith(values: Values, first: Draft): Draft {
 }
 
 /** Returns a sentence about a typed number that is out of range. A number from an exercise's file is left alone. */
-export function numberProblem({ actions, seconds }: Partial<Values>): string | undefined {
+export function numberProblem({ actions, seconds, moves }: Partial<Values>): string | undefined {
   const isIn = (text: string, { least, most }: typeof ACTIONS) =>
     Number(text) >= least && Number(text) <= most;
   if (actions && !(isIn(actions, ACTIONS) && Number.isInteger(Number(actions)))) {
     return say(words.needs_whole_number, { field: words.actions, ...ACTIONS });
+  }
+  if (moves !== undefined && !(isIn(moves, MOVES) && Number.isInteger(Number(moves)))) {
+    return say(words.needs_whole_number, {
+      field: words.moves,
+      least: MOVES.least,
+      most: MOVES.most,
+    });
   }
   if (seconds !== undefined && !isIn(seconds, SECONDS)) {
     return say(words.needs_number, { field: words.seconds, ...SECONDS });

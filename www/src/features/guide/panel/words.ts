@@ -1,5 +1,6 @@
 /** The heading and the text of the shown step. */
 import { html, nothing } from "lit";
+import byHand from "../../../../../src/text/en/by-hand.json" with { type: "json" };
 import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
 import assigned from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../../../src/text/en/guide.json" with { type: "json" };
@@ -91,7 +92,7 @@ function leftWords({ state: { frame } }: GuidedController, state: GuideState) {
 }
 
 /** Says how to begin a task, and says if the task completes its lesson. */
-function smallPrint({ guide: { school } }: GuidedController, state: GuideState, step: Step) {
+function smallPrint({ guide: { school }, run }: GuidedController, state: GuideState, step: Step) {
   const { task } = step;
   const { place, at, used, guessed, solved } = state;
   if (!task) {
@@ -100,7 +101,7 @@ function smallPrint({ guide: { school } }: GuidedController, state: GuideState, 
   const left = counted(counts.actions, Math.max(0, (task.actions ?? 0) - used));
   const isLimited = !task.guess && task.actions !== undefined;
   const sentences = [
-    !task.guess && used === 0 && meansText(step),
+    !task.guess && used === 0 && (run?.scenario.by_hand ? byHand.use_the_panel : meansText(step)),
     isLimited && say(words.actions_left, { actions: left }),
     isLimited && used === 0 && hasForm(state) && words.puts_are_free,
     state.recalled && lessons.answered_already,

@@ -49,7 +49,7 @@ export interface Position {
 
 const NOWHERE: Position = { hop: undefined, followedMessages: [] };
 
-type RequestId = Pick<CommandView, "client" | "sequence">;
+export type RequestId = Pick<CommandView, "client" | "sequence">;
 
 /** Returns a request's entries in a replica's log. Each retry may add one. */
 export function entriesOf(world: Simulation, replica: number, request: RequestId): EntryView[] {

@@ -1,5 +1,6 @@
 /** Makes the narrator's line: the sentence for which time waits, or else the current caption or the latest outcome. */
 import actions from "../../../../../src/text/en/actions.json" with { type: "json" };
+import byHand from "../../../../../src/text/en/by-hand.json" with { type: "json" };
 import panels from "../../../../../src/text/en/panels.json" with { type: "json" };
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Intervention, StepSubject, View } from "../../../../pkg/raftarium.js";
@@ -7,6 +8,7 @@ import type { JournalLine } from "../../../base/text/events/journal.js";
 import { keepPairs, operationText, seconds } from "../../../base/text/names.js";
 import { runSummary } from "../../../base/text/run-summary.js";
 import { joined, say, translated } from "../../../base/text/say.js";
+import { MOVE_US } from "../../../base/wasm/move.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../time/captions.js";
@@ -15,6 +17,7 @@ import { wordsMaxOf } from "./captions.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
 import { marksOf } from "./kinds.js";
+import { moveText } from "./moves.js";
 import type { NarratorRoom } from "./narrator.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
@@ -26,9 +29,10 @@ const FRESH_MS = 4000;
 export interface Line {
   /**
    * Time waits for a generated `step`, an author's `caption`, and the steps of a `replay`. It does not wait for the
-   * `outcome` of a run in which the reader has acted, nor for the `background` of any other run.
+   * `outcome` of a run in which the reader has acted, nor for the `background` of any other run. In a run by hand,
+   * each `move` has its sentence or its caption.
    */
-  readonly kind: "step" | "caption" | "replay" | "outcome" | "background";
+  readonly kind: "step" | "caption" | "replay" | "outcome" | "background" | "move";
   readonly text: string;
   /** The replicas and entries that a generated sentence names. */
   readonly names: readonly StepSubject[];
@@ -38,6 +42,8 @@ export interface Line {
   readonly fact?: Fact | undefined;
   /** The number of the author's caption that the text is from. It is 0 for the title before the first caption. */
   readonly captionNumber?: number | undefined;
+  /** The number of the move, because two moves may have the same sentence. */
+  readonly move?: number | undefined;
 }
 
 /** True for a generated sentence for which time waits. */
@@ -47,6 +53,11 @@ export function isGenerated(line: Line | undefined): boolean {
 
 export function holdsTime(line: Line | undefined): boolean {
   return isGenerated(line) || line?.kind === "caption";
+}
+
+/** True for a line that is shown in full, and spoken. */
+export function isStressed(line: Line | undefined): boolean {
+  return holdsTime(line) || line?.kind === "move";
 }
 
 /** Returns the number of the line's caption and the count of all captions, for a figure. */
@@ -75,6 +86,10 @@ export function lineOf(
     return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };
   }
   const { run, frame } = state;
+  const hasRoom = room?.line === "reserved" || (room?.line === "on_demand" && run?.done.length);
+  if (run && frame?.view.by_hand && frame.view.events > 0 && hasRoom) {
+    return run.look(() => moveLine(state, run, frame.view));
+  }
   if (!run || !frame || room?.line !== "reserved") {
     return undefined;
   }
@@ -96,6 +111,23 @@ export function lineOf(
   return { kind, text, names: [], caption, captionNumber };
 }
 
+/** Returns the captions that the latest move has reached, or else that move's own sentence. */
+function moveLine(state: State, run: RunningWorld, view: View): Line {
+  const steps = captionsAt(state, view.events);
+  const reached = steps.length > 0 ? run.call("story") : [];
+  const captions = steps.filter((_, at) => (reached[at]?.at_us ?? -1) > view.now_us - MOVE_US);
+  const caption = keepPairs(
+    joined(
+      "sentences",
+      captions.map((step) => translated(step.say)),
+    ),
+  );
+  const line = { kind: "move", names: [], move: view.events } as const;
+  return caption
+    ? { ...line, text: caption, caption, captionNumber: reached.length }
+    : { ...line, text: keepPairs(moveText(run, view)) };
+}
+
 /** Says what a run is about, before it has begun. */
 function subjectText(
   state: State,
@@ -103,10 +135,10 @@ function subjectText(
   view: View,
   room: NarratorRoom,
 ): string | undefined {
-  const { story, title, timing } = run.scenario;
+  const { story, title } = run.scenario;
   // A run that was made by hand still has the title and the captions of the scenario with which it began.
   if (run.recorded.length > 0 && !(story.length > 0 && mayNarrateRecording(state))) {
-    return runSummary(run.recorded, timing.tick_us);
+    return runSummary(run.recorded, run);
   }
   if (!room.needsTitle || !title) {
     return undefined;
@@ -165,6 +197,9 @@ function startText(run: RunningWorld, view: View): string | undefined {
   const written = narrationSeed(run);
   if (written !== undefined) {
     return say(panels.other_seed_below, { written, seed: run.seed });
+  }
+  if (view.by_hand) {
+    return run.nextActionUs === Infinity ? byHand.opening : undefined;
   }
   return awaitsFirstElection(view) ? words.opening : undefined;
 }

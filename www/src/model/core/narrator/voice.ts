@@ -5,7 +5,7 @@ import { isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
 import { joined, say } from "../../../base/text/say.js";
 import type { Uses } from "../modules.js";
-import { counterOf, holdsTime, type Line } from "./line.js";
+import { counterOf, holdsTime, isStressed, type Line } from "./line.js";
 import type { NarratorRoom } from "./narrator.js";
 import { isRecount } from "./sentence-queue.js";
 import { outcomeText } from "./sentences.js";
@@ -32,14 +32,16 @@ export class Voice {
     const { store, live } = this.#uses;
     const { line, statusLine } = store.state;
     const isCount = line?.fact && isRecount(this.#line?.fact, line.fact);
-    const sentence = holdsTime(line) && line !== this.#line && !isCount ? line?.text : undefined;
+    const sentence = isStressed(line) && line !== this.#line && !isCount ? line?.text : undefined;
     this.#line = line;
     // The status line announces a single step itself.
     if (statusLine?.kind === "step_forwards") {
       return;
     }
+    // The sentence of a move has all its notices, and comes one frame after them.
+    const news = live.frame?.view.by_hand && room.line !== "none" ? [] : notices;
     // The sentences name the faults and the leaders, but not the content of an answer.
-    this.#unsaid = [...this.#unsaid, ...notices.filter(isMilestone)]
+    this.#unsaid = [...this.#unsaid, ...news.filter(isMilestone)]
       .filter(({ what }) => !holdsTime(line) || "answered" in what || "gave_up" in what)
       .slice(-SENTENCES_MAX);
     const busyMs = this.#freeMs - store.platform.nowMs();

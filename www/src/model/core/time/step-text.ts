@@ -1,7 +1,13 @@
 /** Makes the status line's text for a step by events: the event or its decision, and the variables that changed. */
 import language from "../../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
-import type { Decision, Notice, ReplicaDetail, TraceEvent } from "../../../../pkg/raftarium.js";
+import type {
+  Decision,
+  Notice,
+  ReplicaDetail,
+  TraceEvent,
+  View,
+} from "../../../../pkg/raftarium.js";
 import { decisionText, earlyStartText, isBroken } from "../../../base/text/events/decisions.js";
 import { actionIn, withNotices } from "../../../base/text/events/journal.js";
 import { arrivalText } from "../../../base/text/events/next-event.js";
@@ -71,14 +77,10 @@ export function stepText(
 ): string {
   const view = run.call("view");
   const replicas = differences(before.replicas, readReplicas(run), view.now_us);
-  const decider = replicas.find(({ decisions }) => decisions.length > 0);
-  const first = decider?.decisions.find((decision) => !isBroken(decision));
+  const { decider, first, reason, effects } = explanation(replicas, notices, view.rules);
 
   // A message that is delivered by hand passes any cut or clog. A direct put is told as one action.
   const [action, ...further] = notices.flatMap((notice) => actionIn(notice) ?? []);
-  const isEarly = action && "time_out" in action;
-  const reason =
-    decider && ((isEarly && earlyElectionText(decider)) || reasonText(decider, view.rules));
   const isDelivery = action && "deliver" in action && further.length === 0;
   const delivered =
     isDelivery && !notices.some((notice) => "put" in notice)
@@ -89,11 +91,6 @@ export function stepText(
   const event = delivered ? arrivalText(delivered, view) : due;
   // A decision on an older term does not say what kind of message has arrived.
   const cause = actions || ((!first || "older_term" in first) && event);
-  // The length of `log[]` does not show that entries were deleted.
-  const effects = effectsIn(notices)
-    .filter(({ what }, at) => at === 0 || "log_truncated" in what)
-    .filter(({ what }) => !first || REPEATS[tagOf(what)] !== tagOf(first))
-    .map(noticeText);
 
   const crashed = action && "crash" in action ? action.crash.replica : undefined;
   const wiped = before.replicas.find((replica) => replica.view.id === crashed);
@@ -106,6 +103,32 @@ export function stepText(
   const changes = changesText(changed, effects.length === 0 && !wiped ? decider?.id : undefined);
   const outcome = joined("sentences", [reason, ...effects, wiped && lossText(wiped), changes]);
   return joined("sentences", [cause, outcome || sentText(before.messages, run.call("messages"))]);
+}
+
+/** Gives the reasons and the effects of a run's latest event, if no other event has occurred at its time. */
+export function reasonsNow(run: RunningWorld, view: View, notices: readonly Notice[]): string {
+  const replicas = differences([], readReplicas(run), view.now_us);
+  const { reason, effects } = explanation(replicas, notices, view.rules);
+  return joined("sentences", [reason, ...effects]);
+}
+
+/** Returns the replica that has decided something, its reason, and the effects that the reason does not repeat. */
+function explanation(
+  replicas: readonly Difference[],
+  notices: readonly Notice[],
+  rules: Rules | undefined,
+) {
+  const decider = replicas.find(({ decisions }) => decisions.length > 0);
+  const first = decider?.decisions.find((decision) => !isBroken(decision));
+  const action = notices.map(actionIn).find(Boolean);
+  const isEarly = action && "time_out" in action;
+  const reason = decider && ((isEarly && earlyElectionText(decider)) || reasonText(decider, rules));
+  // The length of `log[]` does not show that entries were deleted.
+  const effects = effectsIn(notices)
+    .filter(({ what }, at) => at === 0 || "log_truncated" in what)
+    .filter(({ what }) => !first || REPEATS[tagOf(what)] !== tagOf(first))
+    .map(noticeText);
+  return { decider, first, reason, effects };
 }
 
 /**
@@ -179,8 +202,11 @@ function actionsText(run: RunningWorld, notices: readonly Notice[]): string {
   );
 }
 
+/** Returns the notable notices, except those that an action's own sentence repeats. */
 function effectsIn(notices: readonly Notice[]): Notice[] {
-  return notices.filter((notice) => !actionIn(notice) && noticeWeight(notice) > 0);
+  const isDropped = ({ what }: Notice) =>
+    "message_lost" in what && what.message_lost.cause === "hand";
+  return notices.filter((it) => !actionIn(it) && !isDropped(it) && noticeWeight(it) > 0);
 }
 
 /** Names the variables that a crash has taken from a replica. */

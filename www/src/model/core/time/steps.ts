@@ -1,4 +1,5 @@
 /** Single steps forwards and back. Each step names its event in the status line. */
+import byHand from "../../../../../src/text/en/by-hand.json" with { type: "json" };
 import failures from "../../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import { Due, type Notice } from "../../../../pkg/raftarium.js";
@@ -57,6 +58,8 @@ export class Steps {
     const { actions, narrator } = this.#uses;
     if (narrator.stepsBySentence) {
       actions.withWorld((run) => narrator.stepBack(run));
+    } else if (narrator.tellsMoves) {
+      this.back();
     } else {
       this.#backVisibly();
     }
@@ -64,7 +67,7 @@ export class Steps {
 
   /** Pauses, and runs up to and including the next event of the wanted kind. */
   forwards(to: "event" | "no_tick" | "visible"): void {
-    const { store, live, status, pace, actions } = this.#uses;
+    const { store, live, status, pace, actions, narrator } = this.#uses;
     pace.enter({ kind: "stepped" });
     actions.withWorld((run) => {
       const beforeStep = readReplicas(run);
@@ -78,7 +81,12 @@ export class Steps {
         const messages = run.call("messages");
         const wasVisible = to === "visible" && watchNext(store.state, run);
         if (live.loop?.step() === Due.None) {
-          status.show(due);
+          const isTurn = run.scenario.by_hand && !live.frame?.view.violation;
+          status.show(isTurn ? byHand.your_turn : due);
+          return;
+        }
+        if (narrator.tellsMoves) {
+          status.clear();
           return;
         }
         if (wasVisible ? wasVisible() : endsTicks || to === "event") {
@@ -99,7 +107,8 @@ export class Steps {
   #watchPress(): (() => void) | undefined {
     const { store, live, status, actions, narrator } = this.#uses;
     const isTold = () =>
-      !store.state.playing && narrator.room?.line === "reserved" && !narrator.isOn;
+      narrator.tellsMoves ||
+      (!store.state.playing && narrator.room?.line === "reserved" && !narrator.isOn);
     const run = isTold() ? live.run : undefined;
     const start = run?.look((world) => ({
       events: world.events,
@@ -112,6 +121,9 @@ export class Steps {
     const tell = () => {
       const notices = noticesOf(run, run.now.events, start.events + 1);
       store.set({ beforeStep: start.replicas });
+      if (narrator.tellsMoves) {
+        return;
+      }
       // An action clears the line, so any text there is a remark on that action.
       const texts = [stepText(run, { due: "", notices }, start), store.state.status];
       status.show(joined("sentences", texts), "step_forwards");
@@ -155,7 +167,7 @@ export class Steps {
 
   /** Goes back to just before the event whose number `choose` returns. */
   #backBefore(choose: (run: RunningWorld) => number): void {
-    const { live, status, pace, actions, time } = this.#uses;
+    const { live, status, pace, actions, time, narrator } = this.#uses;
     actions.withWorld((run) => {
       const events = choose(run);
       const notices = noticesOf(run, events);
@@ -170,7 +182,7 @@ export class Steps {
       pace.stepped();
       if (events === 0) {
         status.show(words.at_the_start);
-      } else {
+      } else if (!narrator.tellsMoves) {
         time.afterSeek(describe);
       }
     });

@@ -9,7 +9,8 @@ export function rowText(run: RunningWorld, trace: Trace, row: number): string {
   if (!happening) {
     return "";
   }
-  const isDecision = typeof happening.what === "object" && "decided" in happening.what;
-  const next = isDecision && row + 1 < trace.count ? trace.detail(run, row + 1) : undefined;
+  const { what } = happening;
+  const needsNext = typeof what === "object" && ("decided" in what || "done" in what);
+  const next = needsNext && row + 1 < trace.count ? trace.detail(run, row + 1) : undefined;
   return happeningText(happening, run.scenario.rules, next?.what);
 }

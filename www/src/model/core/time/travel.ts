@@ -1,11 +1,13 @@
 import type {
   Branches,
+  BranchView,
   Comparison,
   MarkKind,
   SeekProgress,
   SeekRequest,
   Simulation,
 } from "../../../../pkg/raftarium.js";
+import type { NamedBranch } from "../../../base/text/branches.js";
 import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.js";
 import type { Uses } from "../modules.js";
 import type { RunningWorld } from "../world/running-world.js";
@@ -318,7 +320,16 @@ export function branchesNow(
   run: RunningWorld | undefined,
   before: TimeState,
 ): Pick<TimeState, "branches" | "picked"> {
-  const branches = run?.look((world) => world.branches());
+  const found = run?.look((world) => world.branches());
+  const named = (branch: BranchView): NamedBranch => {
+    const { id, left_at, first_action: action } = branch;
+    // The first branch is not named after an action.
+    const isNamed = action && id > 0;
+    return isNamed
+      ? { ...branch, firstMessage: run?.messageOf({ after_events: left_at.events, action }, id) }
+      : branch;
+  };
+  const branches = found && { ...found, branches: found.branches.map(named) };
   const same = branches?.shown === before.branches?.shown;
   return { branches, picked: same ? before.picked : undefined };
 }

@@ -3,6 +3,7 @@ import words from "../../../../../src/text/en/status.json" with { type: "json" }
 import type { Intervention, Moment, Recording } from "../../../../pkg/raftarium.js";
 import { pressesOf, pressText } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
+import { MOVE_US } from "../../../base/wasm/move.js";
 import type { Uses } from "../modules.js";
 
 type Needs = Uses<"store" | "live" | "status" | "actions" | "time" | "narrator">;
@@ -22,7 +23,8 @@ export function undoLastPress(
       status.show(words.no_action);
       return;
     }
-    const moment = { events: press[0].after_events, at_us: press[0].at_us };
+    const { after_events: events, at_us } = press[0];
+    const moment = { events, at_us: run.scenario.by_hand ? at_us - MOVE_US : at_us };
     const { branches, room } = run.call("branches");
     const figureBranch = branches[placeOf(figure, run.call("tree"))]?.id;
     const restoresFigure = figureBranch !== undefined && firstDiffersAt(moment, done, figure);
@@ -30,6 +32,7 @@ export function undoLastPress(
       status.show(words.no_room_to_undo);
       return;
     }
+    const action = pressText(press, run);
     const branch = restoresFigure
       ? figureBranch
       : run.call("branchBefore", done.length - press.length);
@@ -43,7 +46,6 @@ export function undoLastPress(
     time.afterSeek(() => {
       // The seek may have been cancelled, or the user may have gone elsewhere.
       if (run === live.run && run.now.events === moment.events) {
-        const action = pressText(press, run.scenario.timing.tick_us);
         status.show(say(words.action_undone, { action }), "undone");
       }
     });

@@ -5,6 +5,8 @@
 import type {
   Action,
   Answer,
+  Intervention,
+  MessageSummary,
   Notice,
   Recording,
   Scenario,
@@ -18,6 +20,7 @@ import {
   isSimulationError,
   NoWorldError,
 } from "../../../base/wasm/errors.js";
+import { messageIdIn } from "../../../base/wasm/in-flight.js";
 import {
   CORE,
   type DeepRequired,
@@ -121,6 +124,8 @@ export class RunningWorld {
   readonly #life = CORE.life;
   readonly #core: Simulation;
   readonly #pending = new Map<number, Pending>();
+  /** The messages that actions have named. Each look-up replays a part of the run. */
+  readonly #named = new Map<string, MessageSummary | undefined>();
   /** The latest checkpoint of the intact world, usually from the last frame. */
   #seen: Checkpoint;
   /** The interventions on the displayed branch at the time of the latest recording. */
@@ -302,6 +307,22 @@ export class RunningWorld {
       this.scheduledUs.find((atUs) => atUs > nowUs) ?? Infinity,
       this.#done.find(({ after_events }) => after_events >= events)?.at_us ?? Infinity,
     );
+  }
+
+  /** Returns the message to which an action applies. The default is the displayed branch. @internal */
+  messageOf(
+    { after_events: events, action }: Pick<Intervention, "after_events" | "action">,
+    branch?: number,
+  ): MessageSummary | undefined {
+    const id = messageIdIn(action);
+    const key = `${branch} ${events} ${id}`;
+    if (id !== undefined && !this.#named.has(key)) {
+      this.#named.set(
+        key,
+        this.look((world) => world.messageAt(branch ?? world.branches().shown, events, id)),
+      );
+    }
+    return this.#named.get(key);
   }
 
   /** Returns the interventions on the displayed branch, up to a number of events. @internal */
@@ -518,6 +539,7 @@ export class RunningWorld {
     const beganMs = this.clock.nowMs();
     const recording = this.enter((world) => world.tree()) as DeepRequired<Recording>;
     this.#done = this.enter((world) => world.recording()).interventions as Interventions;
+    this.#named.clear();
     const endedMs = this.clock.nowMs();
     this.#recordsFromMs = endedMs + RECORDING_BACKOFF * (endedMs - beganMs);
     return recording;

@@ -1,0 +1,358 @@
+/** Runs by hand, in which the reader delivers each message. */
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "@playwright/test";
+import { branchName } from "../../src/base/text/branches.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { MOVE_US } from "../../src/base/wasm/move.js";
+import { narratedStepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { RaftSituation } from "../../src/cluster/controls/situation.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { pictureFor } from "../../src/model/describe/narrator-picture.js";
+import { call, expect, laidOut, openAsVisitor, view } from "../cluster.js";
+import { boxOf } from "../looks.js";
+import { openHelp } from "../menus.mjs";
+import { textIn } from "../rendered.js";
+import { generator, seeds } from "../wide.js";
+import { type Laboratory, test } from "./model.js";
+import { buttonOf, ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "./moves.js";
+
+/** The command line gives this digest for the saved link of Figure 8. */
+const DIGEST = /by-hand\.link (\w+)/.exec(
+  readFileSync(new URL("../../../tests/saved/files/digests", import.meta.url), "utf8"),
+)?.[1];
+
+function begin(lab: Laboratory, source: Parameters<Laboratory["open"]>[0] = "by-hand"): void {
+  lab.controller.pace.speed = 0.1;
+  lab.controller.open(source);
+  lab.drawFrame();
+}
+
+/** Makes the moves, and returns the line after each. */
+function play(lab: Laboratory, moves: string): string[] {
+  return moves.split(" ").map((move) => {
+    makeMove(lab.controller, move);
+    lab.drawFrame();
+    return lineOf(lab);
+  });
+}
+
+function lineOf(lab: Laboratory): string {
+  return (lab.controller.state.line?.text ?? "").replaceAll("\u00a0", " ");
+}
+
+function drawnIds({ controller }: Laboratory): number[] {
+  const { run, frame } = controller;
+  const setting = { parts: undefined, reducedMotion: false };
+  const picture = run && frame && pictureFor(controller)(controller, run, frame, setting);
+  return picture?.scene.messages.map(({ id }) => id) ?? [];
+}
+
+test("the line says what each receiver decided, and why", ({ lab }) => {
+  begin(lab);
+  expect(lab.controller.playing).toBe(false);
+  expect(lineOf(lab)).toContain("Nothing happens by itself");
+  const lines = play(lab, `${PUT_ANSWERED} 1x4 t2 2>4 4>2 1>4`);
+  expect(lines.slice(0, 3)).toEqual([
+    "R1's timer runs out. It starts term 1, votes for itself and asks for votes.",
+    "R2 receives RequestVote (term 1) from R1. R2: Voted for R1 in term 1: its log is at least as up to date (§5.4.1).",
+    "R2's vote arrives, so R1 has 2 of 3 needed votes.",
+  ]);
+  expect(lines[6]).toMatch(/R1 appends it to its log, as entry 1\. .* press “Heartbeat”/);
+  expect(lines[9]).toContain("R1 cannot commit entry 1: it counts only 2 of 3 needed copies.");
+  expect(lines[12]).toBe("R1 answers that x = 1 is saved.");
+  expect(lines.at(-1)).toContain("R4 receives heartbeat (term 1) from R1, and rejects it: its term is over");
+  expect(lab.answer).toBe("Saved x = 1");
+  expect(lab.view.now_us).toBe(lines.length * MOVE_US);
+});
+
+test("the line explains a redirect, and why Figure 8's entry is not committed", ({ lab }) => {
+  begin(lab);
+  expect(play(lab, "p2 0>2 2>0").at(-1)).toContain("asks again only if you make it time out");
+  begin(lab);
+  expect(play(lab, FIGURE_8)[31]).toContain("cannot commit index 1, though a majority has it");
+});
+
+test("“Play” replays the recorded moves with their sentences, and then says whose turn it is", ({
+  lab,
+}) => {
+  begin(lab);
+  const lines = play(lab, PUT_ANSWERED);
+  const { digest } = lab;
+  lab.goTo(0);
+  COMMANDS.play.run(lab.controller);
+  const replayed = new Set<string>();
+  for (let frame = 0; lab.controller.playing && frame < 2000; frame += 1) {
+    lab.drawFrame();
+    if (lab.view.events > 0) {
+      replayed.add(lineOf(lab));
+    }
+  }
+  expect([...replayed]).toEqual([...new Set(lines)]);
+  expect(lab.digest).toBe(digest);
+  expect(lab.controller.state.status).toContain("it is your turn");
+
+  // A move during a replay ends it.
+  lab.goTo(0);
+  COMMANDS.play.run(lab.controller);
+  lab.drawFrame();
+  play(lab, "c4");
+  expect(lab.controller.playing).toBe(false);
+  expect(lab.controller.state.frame?.nowUs).toBe(lab.view.now_us);
+});
+
+test("steps, “Undo”, branches and links go move by move", ({ lab }) => {
+  const { controller } = lab;
+  begin(lab);
+  const lines = play(lab, ELECT_R1);
+  controller.undo();
+  lab.drawFrame();
+  expect(controller.state.status).toBe(
+    "Undone: The message “vote granted” from R3 to R1 is delivered.",
+  );
+  expect([lab.view.now_us, lab.view.leader]).toEqual([4 * MOVE_US, undefined]);
+
+  controller.steps.previous();
+  lab.drawFrame();
+  expect(lineOf(lab)).toBe(lines[2]);
+  controller.steps.next();
+  lab.drawFrame();
+  expect(lineOf(lab)).toBe(lines[3]);
+  controller.steps.next();
+  expect(controller.state.status).toContain("it is your turn");
+
+  play(lab, "3x1");
+  const { branches, shown } = controller.state.branches ?? {};
+  expect(branches?.filter(({ id }) => id === shown).map(branchName)).toEqual([
+    "The message “vote granted” from R3 to R1 is dropped",
+  ]);
+  const [digest, line] = [lab.digest, lineOf(lab)];
+  lab.reload();
+  lab.awaitSeek();
+  expect([lab.digest, lineOf(lab)]).toEqual([digest, line]);
+});
+
+test("the picture has the latest move's messages, and the one that the reader points at", ({
+  lab,
+}) => {
+  begin(lab);
+  play(lab, "t1");
+  const [, second = 0] = drawnIds(lab);
+  expect(drawnIds(lab)).toHaveLength(4);
+  play(lab, "1>2");
+  const [reply] = drawnIds(lab);
+  expect(drawnIds(lab)).toHaveLength(1);
+  lab.controller.pointAtMessage(second);
+  expect(drawnIds(lab)).toEqual([second, reply]);
+});
+
+test("with the flaw, Figure 8 breaks leader completeness when R5 wins", ({ lab }) => {
+  begin(lab);
+  lab.controller.attempt({ break_rule: { flaw: "commits-older-term" } });
+  const moves = FIGURE_8.split(" ");
+  play(lab, moves.slice(0, -4).join(" "));
+  expect(lab.controller.state.failure).toBeUndefined();
+  play(lab, "4>5");
+  expect(lab.controller.state.failure).toMatch(/leader completeness/i);
+  lab.controller.undo();
+  lab.drawFrame();
+  expect(lab.controller.state.failure).toBeUndefined();
+});
+
+test("each move can have a caption, which appears with it", ({ lab }) => {
+  begin(lab);
+  const lines = play(lab, ELECT_R1);
+  const run = lab.controller.session.world();
+  const captions = suggestedCaptions(run);
+  expect(captions.slice(1).map(({ text }) => text.replaceAll("\u00a0", " "))).toEqual(lines);
+
+  const recording = lab.simulation.recording();
+  const own = captions.map((caption, at) => ({ ...caption, text: `Caption ${at}` }));
+  const steps = narratedStepsOf(own.toSpliced(2, 1), recording);
+  lab.controller.narrator.room = { line: "reserved", ends: true };
+  begin(
+    lab,
+    JSON.stringify({ title: "Mine", recording: { ...recording, shown: undefined }, steps }),
+  );
+  lab.goTo(0);
+  COMMANDS.play.run(lab.controller);
+  const seen = new Set([lineOf(lab)]);
+  for (let frame = 0; lab.controller.playing && frame < 2000; frame += 1) {
+    lab.drawFrame();
+    seen.add(lineOf(lab));
+  }
+  expect([...seen]).toEqual([
+    "Caption 0",
+    "Caption 1",
+    lines[1],
+    "Caption 3",
+    "Caption 4",
+    "Caption 5",
+  ]);
+  expect(lab.controller.state.hasEnded).toBe(true);
+});
+
+for (const seed of seeds(3, 1)) {
+  test(`random moves are all told, and no sentence has a number or a promise, with seed ${seed}`, ({
+    lab,
+  }) => {
+    const below = generator(seed);
+    const { controller } = lab;
+    begin(lab);
+    for (let move = 0; move < 150; move += 1) {
+      const { frame, state } = controller;
+      const waiting = readMessages(lab.simulation.messages(), Infinity).slice(-6);
+      const message = below(3) > 0 ? waiting[below(6)] : undefined;
+      const subject = message
+        ? ({ kind: "message", id: message.id } as const)
+        : below(6) === 0
+          ? ({ kind: "client", id: 1 } as const)
+          : ({ kind: "replica", id: 1 + below(5) } as const);
+      const items = (frame && menuFor(subject, frame, state)?.items) ?? [];
+      expect(items.flatMap(({ refused }) => refused ?? []).join()).not.toContain("by hand");
+      const wanted = [
+        "deliver",
+        "deliver",
+        "deliver",
+        "duplicate",
+        "drop",
+        "time_out",
+        "heartbeat",
+        "wake",
+        "crash",
+        "restart",
+      ];
+      const actions = wanted.flatMap((name) =>
+        items.flatMap((item) =>
+          "action" in item && name in item.action && !item.refused ? [item.action] : [],
+        ),
+      );
+      const action = actions[below(actions.length + (subject.kind === "replica" ? 1 : 0))];
+      if (action) {
+        controller.attempt(action);
+      } else {
+        makeMove(controller, `p${1 + below(5)}`);
+      }
+      lab.drawFrame();
+      expect(lineOf(lab)).not.toBe("");
+      const texts = [lineOf(lab), lab.answer, lab.journal, textIn(lab.render(RaftSituation))];
+      expect(texts.join(" ")).not.toMatch(
+        /message \d|will run out|press Play|\d ms|the timeout|stuck/i,
+      );
+    }
+    expect(lab.view.violation).toBeUndefined();
+  });
+}
+
+test("a delivery in a timed run is told by its kind, sender and receiver", ({ lab }) => {
+  lab.elect();
+  lab.playUntil(() => lab.simulation.messages().length > 0);
+  const [message] = readMessages(lab.simulation.messages(), 1);
+  lab.apply({ deliver: { message: message?.id ?? 0 } });
+  expect(lab.journal).toMatch(
+    new RegExp(`The message “.+” from R${message?.from} to R${message?.to} is delivered`),
+  );
+});
+
+async function openByHand(page: Page): Promise<Locator> {
+  const cluster = await openAsVisitor(page, "?scenario=by-hand");
+  await expect(buttonOf(cluster, "t1")).toBeVisible();
+  return cluster;
+}
+
+async function expectMoves(cluster: Locator, count: number): Promise<void> {
+  await expect
+    .poll(() => call(cluster, ({ controller }) => controller.state.frame?.view.events))
+    .toBe(count);
+}
+
+test("“Help” leads to the run by hand, where Figure 8 takes 43 clicks", async ({ page }) => {
+  const cluster = await openAsVisitor(page);
+  await openHelp(cluster, "Cause faults");
+  await cluster.getByRole("button", { name: "Deliver each message yourself" }).click();
+  for (const [done, move] of FIGURE_8.split(" ").entries()) {
+    await buttonOf(cluster, move).click();
+    await expectMoves(cluster, done + 1);
+  }
+  const { replicas } = await view(cluster);
+  expect(replicas.map(({ log }) => log.terms.join(""))).toEqual(["1", "1", "2", "", "2"]);
+  expect(await call(cluster, ({ simulation }) => simulation?.digest())).toBe(DIGEST);
+  await expect(cluster.getByRole("button", { name: /Cut off|Heal/ })).toHaveCount(0);
+});
+
+test("Figure 8 can be played by keyboard, and the focus stays in the list", async ({ page }) => {
+  const cluster = await openByHand(page);
+  const isFocused = (button: Locator) => button.evaluate((it) => it.matches(":focus"));
+  const inList = cluster.locator("raft-messages [role=row] :focus");
+  const inReplicas = cluster.getByRole("grid", { name: /^Replicas/ }).locator(":focus");
+  await buttonOf(cluster, "t1").focus();
+  for (const [done, move] of FIGURE_8.split(" ").entries()) {
+    const button = buttonOf(cluster, move);
+    const isDelivery = move.includes(">");
+    while ((await (isDelivery ? inList : inReplicas).count()) === 0) {
+      await page.keyboard.press(isDelivery ? "Tab" : "Shift+Tab");
+    }
+    while (!(await button.evaluate((it) => it.closest("[role=row]")?.matches(":focus-within")))) {
+      await page.keyboard.press("ArrowDown");
+    }
+    while (!(await isFocused(button))) {
+      await page.keyboard.press("ArrowRight");
+    }
+    await page.keyboard.press("Enter");
+    await expectMoves(cluster, done + 1);
+    await expect(isDelivery ? inList : inReplicas).toHaveCount(1);
+  }
+  expect(await call(cluster, ({ simulation }) => simulation?.digest())).toBe(DIGEST);
+});
+
+test("a row tells its content, and its menu duplicates it", async ({ page }) => {
+  const cluster = await openByHand(page);
+  await buttonOf(cluster, "t1").click();
+  await buttonOf(cluster, "c5").click();
+  await expect(buttonOf(cluster, "1>2")).toHaveAccessibleName(
+    "Deliver: RequestVote from R1 to R2, term 1: Vote for me in term 1?",
+  );
+  await expect(cluster.getByRole("button", { name: /^R5 is down/ })).toBeDisabled();
+  await cluster.getByRole("button", { name: "RequestVote from R1 to R3: actions" }).click();
+  await cluster.getByRole("button", { name: /^Duplicate/ }).click();
+  await expect(cluster.getByRole("heading", { name: "5 messages wait" })).toBeVisible();
+  await cluster.getByRole("button", { name: "Drop all" }).click();
+  await expect(cluster.getByRole("heading", { name: "No message waits" })).toBeVisible();
+  await cluster.locator("raft-network").getByRole("button", { name: "Undo" }).click();
+  await expect(cluster.getByRole("heading", { name: "5 messages wait" })).toBeVisible();
+});
+
+for (const [width, height] of [
+  [360, 740],
+  [390, 750],
+] as const) {
+  test(`at ${width} px, the picture and three rows are in view together`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const cluster = await openByHand(page);
+    await buttonOf(cluster, "t1").click();
+    await laidOut(cluster);
+    const stage = await boxOf(cluster.locator("raft-stage"));
+    const third = await boxOf(cluster.locator("raft-messages [role=row]").nth(2));
+    const line = await boxOf(cluster.locator("div.line"));
+    expect(line.y).toBeLessThan(stage.y);
+    expect(third.y + third.height - line.y).toBeLessThanOrEqual(height);
+  });
+}
+
+test("a tag has the panel by default only at the level all", async ({ page }) => {
+  await openAsVisitor(page);
+  await page.evaluate(() => {
+    document.body.innerHTML = ['level="all"', 'level="steps"', 'level="steps" parts="ring network"']
+      .map(
+        (attributes) =>
+          `<raft-cluster scenario="by-hand" ${attributes} style="height: auto"></raft-cluster>`,
+      )
+      .join("");
+  });
+  for (const [at, count] of [1, 0, 1].entries()) {
+    const cluster = page.locator("raft-cluster").nth(at);
+    await cluster.scrollIntoViewIfNeeded();
+    await expect(cluster.getByText("Nothing happens by itself").first()).toBeVisible();
+    await expect(buttonOf(cluster, "t1")).toHaveCount(count);
+  }
+});

@@ -1,0 +1,42 @@
+/** Exercises that are made from a run by hand. */
+import { expect, openAsVisitor, test } from "../cluster.js";
+import { buttonOf, ELECT_R1 } from "../laboratory/moves.js";
+import { use } from "../menus.mjs";
+
+test("a student gets the panel and “Undo”, and a limit of moves", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "?scenario=by-hand");
+  const press = async (moves: string) => {
+    for (const move of moves.split(" ")) {
+      await buttonOf(cluster, move).click();
+    }
+  };
+  await press(ELECT_R1);
+  await use(page, "Make an exercise");
+  const dialog = page.getByRole("dialog", { name: "Make an exercise" });
+  const goal = dialog.getByLabel("It is solved when they");
+  await expect(goal).toHaveValue("new_leader");
+  await expect(goal.locator("[value=no_leader], [value=uncommitted]")).toHaveCount(0);
+  await expect(dialog.getByLabel(/Time limit|cut and heal/)).toHaveCount(0);
+  await expect(dialog.getByLabel("deliver messages")).toBeChecked();
+  await dialog.getByLabel("Most moves").fill("4");
+  await expect(dialog.getByRole("status")).toContainText("⚠");
+  await dialog.getByLabel("Most moves").fill("5");
+  await dialog.getByLabel("crash and restart").uncheck();
+  await expect(dialog.getByRole("status")).toContainText("50");
+  await expect(dialog.getByRole("status")).not.toContainText("⚠");
+  await dialog.getByRole("button", { name: "Try it" }).click();
+
+  await cluster.getByLabel("Student number").fill("123");
+  await cluster.getByRole("button", { name: "Start", exact: true }).click();
+  const panel = cluster.locator("raft-guide-network");
+  await expect(panel).toContainText("5 moves left");
+  await expect(buttonOf(cluster, "c1")).toHaveCount(0);
+  await expect(cluster.getByRole("button", { name: /Let time run|Continue/ })).toHaveCount(0);
+  await press("t2 2>1 1>2 2>3 2x4");
+  await expect(cluster.getByText("No move is left.")).toBeVisible();
+  await panel.getByRole("button", { name: "Undo" }).click();
+  await expect(panel).toContainText("1 move left");
+  await press("3>2");
+  await expect(cluster.getByText("✓ Done")).toBeVisible();
+  await expect(cluster.locator(".code input")).not.toBeEmpty();
+});
