@@ -120,6 +120,20 @@ test("a timer that is not cancelled opens the first needless timeout, where it i
   expect(textsIn(step, ".first-advice")[0]).toContain("must cancel the old one");
 });
 
+test("replicas that keep timing out together are advised to draw a random timeout", async () => {
+  const code = solution("elections").replace(" * (1 + Math.random())", "");
+  const { recording, step, marked } = await afterTest(code, "elections", /^Replicas that start/);
+  expect(recording?.run.failure?.causes).toEqual(["TimeoutRange"]);
+  expect(textsIn(step, ".step-clue")[0]).toContain("split the vote");
+  expect(marked).toContain("setTimer(TIMEOUT_MS");
+});
+
+test("candidates whose random timeouts drift apart are not told to draw random ones", async () => {
+  const code = solution("elections").replace("function onMessage(from, body) {", "$& return;");
+  const { recording } = await afterTest(code, "elections", /^Replicas that start/);
+  expect(recording?.run.failure?.causes).toEqual(["VotesNotRequested"]);
+});
+
 test("an entry that no leader had opens its sender, with the text of the later error", async () => {
   const code = edited(
     ["log.slice(", "log.splice("],

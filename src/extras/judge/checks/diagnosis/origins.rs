@@ -9,7 +9,7 @@ use super::stalls::shared;
 use super::timeline::{Arrival, Moment, Timeline};
 use crate::checks::inferred::{RpcKind, classify, numbers};
 use crate::checks::stepping_back::SteppingBack;
-use crate::data::failure::{Cause, ClueStep, Failure, Length, Seconds};
+use crate::data::failure::{Cause, ClueStep, Failure, Focus, Length, Seconds};
 use crate::data::run::Role;
 use crate::data::stage::Stage;
 
@@ -78,7 +78,8 @@ pub(super) fn of_election(timeline: &Timeline, failure: &Failure) -> Option<Clue
             sent.filter(|message| (message.from, message.sent_us) == (start.node, start.at_us))
                 .find_map(|message| Some(ClueStep::new(message.to, message.arrived_us?)))
         }
-        Cause::VotesNotRequested | Cause::TimeoutRange => Some(start.step()),
+        Cause::VotesNotRequested => Some(start.step()),
+        Cause::TimeoutRange => Some(start.step().with_focus(Focus::Timer)),
         _ => None,
     }
 }

@@ -1,16 +1,16 @@
 //! Explains why a cluster acknowledged no write for a while. The explanation is advice, and never changes a verdict.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use raftarium_sentence::{Text, sentence};
 
-use super::elections::Elections;
+use super::elections::{Elections, TOGETHER_US};
 use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
 use crate::checks::recorder::MESSAGES_MAX;
 use crate::data::failure::{Cause, Citation, Clue, Failure, Kind, Length};
-use crate::data::run::{Fault, FaultKind, Message, Role, Run, Step};
+use crate::data::run::{Fault, FaultKind, Message, Role, Run, State, Step};
 
 /// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
 const OUTAGE_US_MIN: u64 = 500_000;
@@ -20,6 +20,8 @@ const STEADY_US: u64 = 1_500_000;
 const REIGNS_MIN: usize = 3;
 /// Correct replicas need fewer rounds of elections than this to find their first leader.
 const NEEDLESS_ROUNDS_MIN: usize = 10;
+/// Random timeouts do not expire together in this many terms in a row.
+const TIES_MIN: usize = 3;
 
 /// The likely cause of an outage.
 #[derive(Debug, Default)]
@@ -301,6 +303,8 @@ impl<'a> Outage<'a> {
         let (from, until, caveat) = (run.at(from_us), run.at(self.until_us), self.caveat());
         let mut diagnosis = if elections.len() > 0 {
             elections.diagnose()?
+        } else if !is_readable && let Some(tied) = self.tied(from_us) {
+            tied
         } else {
             self.without_requests(from_us, is_readable)
         };
@@ -354,6 +358,48 @@ impl<'a> Outage<'a> {
             steps: vec![Step::of(state.at_us, Some(state.node), &event)],
             causes: vec![Cause::VotesNotRequested],
         }
+    }
+
+    /// Explains an outage in which all unharmed replicas keep timing out together. The reported states show this even
+    /// if the messages are not understood.
+    fn tied(&self, from_us: u64) -> Option<Diagnosis> {
+        let run = self.run;
+        let candidates = run.states.iter().filter(|state| {
+            state.role == Role::Candidate
+                && (from_us..self.until_us).contains(&state.at_us)
+                && !self.harmed.contains(&state.node)
+        });
+        let mut by_term = BTreeMap::<u64, Vec<&State>>::new();
+        for state in candidates {
+            by_term.entry(state.term).or_default().push(state);
+        }
+        let unharmed = run.nodes.len() - self.harmed.len();
+        let is_tied = |states: &[&State]| {
+            let early = states
+                .iter()
+                .take_while(|state| state.at_us < states[0].at_us + TOGETHER_US);
+            early.map(|state| state.node).collect::<BTreeSet<_>>().len() == unharmed
+        };
+        let ties: Vec<_> = by_term.values().filter(|states| is_tied(states)).collect();
+        // The outage may include only a part of its first and its last term.
+        if ties.len() < TIES_MIN || ties.len() + 2 < by_term.len() {
+            return None;
+        }
+        let first = ties[0][0];
+        let request = sentence!(
+            became_candidate,
+            node = run.name(first.node),
+            term = first.term
+        );
+        Some(Diagnosis {
+            steps: vec![Step::of(first.at_us, Some(first.node), &request)],
+            hints: vec![Clue::Fact(sentence!(
+                election_split,
+                request,
+                count = unharmed - 1
+            ))],
+            causes: vec![Cause::TimeoutRange],
+        })
     }
 
     /// Returns the words that mark a statement about roles as a guess, unless the replicas report their roles.

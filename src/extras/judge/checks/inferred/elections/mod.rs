@@ -19,7 +19,7 @@ use crate::data::run::{Message, Role};
 const REPLY_US_MAX: u64 = 1_000_000;
 /// Candidates of one term count as splitting the vote if their elections begin within this time of each
 /// other.
-const TOGETHER_US: u64 = 20_000;
+pub(super) const TOGETHER_US: u64 = 20_000;
 /// The time that an election's winner needs to show that it leads. An election is not judged if the outage
 /// ends less than this long after its last timely reply, or after its start if it has no such reply.
 const WINNER_US: u64 = 250_000;
