@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 
 import type { Page } from "@playwright/test";
 import type { CompareReport } from "../../pkg/raftarium.js";
-import { verdicts } from "../../src/features/lab/compare/wording.js";
+import { amount, verdicts } from "../../src/features/lab/compare/wording.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, openPage, test, type, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";
@@ -152,6 +152,13 @@ test("the verdict never sets a number against itself", () => {
   };
   expect(verdict(39.6, 40.2)).toContain("(40.2 against 39.6)");
   expect(verdict(40.01, 40.04)).toContain("no clear difference");
+});
+
+test("a measured time is rounded, and not cut off", () => {
+  const shown = [379_600, 999_600, 1_058_950, 12_346_000, 1_234].map((us) =>
+    amount("latency_us", us),
+  );
+  expect(shown).toEqual(["380 ms", "1.00 s", "1.06 s", "12.35 s", "1.23 ms"]);
 });
 
 test("a side gets no credit for work that it did not do, or did unsafely", () => {

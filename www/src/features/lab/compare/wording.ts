@@ -15,7 +15,8 @@ export const replicationNames = () => ({
 
 export function amount(measure: Measure, value: number): string {
   if (measure.endsWith("_us")) {
-    return duration(value);
+    // `duration` cuts off the digits that it does not show.
+    return duration(value < 1e6 ? Number(value.toPrecision(3)) : Math.round(value / 1e4) * 1e4);
   }
   return count(value < 100 ? Number(value.toPrecision(value < 10 ? 2 : 3)) : Math.round(value));
 }
