@@ -76,7 +76,10 @@ test("a second vote leads on to two leaders, and is not blamed on the disk", asy
   await call(cluster, (it) => it.open({ replicas: 3, flaw: "votes-twice" }, 1));
   await breakIt(cluster);
   await expect(search.locator(".verdict")).toContainText("This breaks Election Safety");
-  await expect(search.locator(".steps")).toContainText("goes on past broken properties");
+  const actions = await call(cluster, (it) => it.simulation?.recording().interventions ?? []);
+  const faults = actions.filter(({ action }) => !("set_stopped_by" in action));
+  expect(faults.length).toBeLessThan(actions.length);
+  expect(await search.locator(".steps li").count()).toBe(faults.length);
   expect(leadersIn(await view(cluster))).toHaveLength(2);
   await showTab(cluster, "Properties");
   const property = (name: string) => cluster.locator(`[data-property="${name}"]`);

@@ -1,4 +1,6 @@
 /** The run of a teacher's link says what it contains, and its reader can always watch it again. */
+import type { Action } from "../../pkg/raftarium.js";
+import { runSummary } from "../../src/base/text/run-summary.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { button } from "../arrangement/embed.js";
 import { call, expect, goTo, openAsVisitor, ready } from "../cluster.js";
@@ -71,6 +73,14 @@ test("a link first says what its run contains, however long its replay takes", (
   expect(controller.state.status).toMatch(/R2 crashes.*R2 restarts/);
   controller.time.jumpTo(0);
   expect(controller.state.status).not.toContain("R2");
+});
+
+test("a summary leaves out the switch with which a search goes on past broken properties", () => {
+  const done = (...actions: Action[]) =>
+    actions.map((action) => ({ action, after_events: 0, at_us: 0 }));
+  const crash = { crash: { replica: 1 } };
+  const goesOn = { set_stopped_by: { stopped_by: ["election-safety"] } };
+  expect(runSummary(done(goesOn, crash), 10_000)).toBe(runSummary(done(crash), 10_000));
 });
 
 test("an address that is written during a step opens paused", ({ lab }) => {

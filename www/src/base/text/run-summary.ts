@@ -11,7 +11,7 @@ const NAMED_MAX = 3;
 /** Returns the actions as their author saw them, each with its sentence. */
 export function describedActions(actions: readonly Intervention[], tickUs: number | undefined) {
   return mainActions(actions)
-    .filter(({ action }) => !("mislead" in action))
+    .filter(({ action }) => !("mislead" in action || "set_stopped_by" in action))
     .map((done) => ({
       ...done,
       text: actionText(done.action, tickUs),

@@ -101,14 +101,17 @@ function found(hunt: Hunt, search: Search, find: Find) {
     ${grafted?.isAlarm && hunt.isAt(grafted.branch, find.at) ? html`<raft-why .controller=${controller} .questions=${whyQuestions()}></raft-why>` : nothing}`;
 }
 
-function steps(hunt: Hunt, search: Search, { interventions, at, actions_before: before }: Find) {
-  const { length } = interventions;
+function steps(hunt: Hunt, search: Search, { interventions, at, actions_before }: Find) {
+  // This action only lets the search go on past other broken properties, and does nothing to the cluster.
+  const listed = interventions.filter(({ action }) => !("set_stopped_by" in action));
+  const { length } = listed;
+  const before = actions_before - (interventions.length - length);
   if (length === 0) {
     return html`<p>${at.events <= search.origin.from.events ? words.holds_already : words.by_itself}</p>`;
   }
   return html`<h3>${counted(words.steps, length)} ${before > length ? say(words.shrunk, { before }) : nothing}</h3>
     <ol class="lines steps">
-      ${interventions.map(
+      ${listed.map(
         ({ after_events, at_us, action }) => html`<li>
           <button @click=${toStage(() => hunt.show(search, { events: after_events + 1, at_us }))}>
             <span>${seconds(at_us)}</span> ${actionText(action)}
