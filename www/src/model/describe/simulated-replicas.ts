@@ -1,6 +1,6 @@
 /** Makes the replicas of a simulated scene, with their logs, stores and disks. */
 
-import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type { ReplicaView, View } from "../../../pkg/raftarium.js";
 import { replicaName, replicaSpans } from "../../base/text/names.js";
 import { joined } from "../../base/text/say.js";
 import { lastEntryOf } from "../../base/wasm/logs.js";
@@ -76,12 +76,7 @@ export function entryReader(view: View, details: DetailCache): EntryReader {
       const [slot, index] = [slotOf(code, commands[slots.length]), first + slots.length];
       slots.push(
         withCommands && typeof slot === "object" && slot.isConfiguration
-          ? {
-              ...slot,
-              learners: details.kept(`learners ${id} ${index}`, `${code}`, (world) =>
-                learnersAdded(world, view, id, index),
-              ),
-            }
+          ? { ...slot, learners: learnersAdded(view, details, id, index, code) }
           : slot,
       );
     }
@@ -98,13 +93,25 @@ export function slotOf(code: number, command: string | undefined): Slot {
 }
 
 function learnersAdded(
-  world: Simulation,
   view: View,
+  details: DetailCache,
   id: number,
   index: number,
+  code: number,
 ): string | undefined {
-  const { voters = [], learners = [] } = world.entry(id, index)?.membership ?? {};
-  const before = learners.length > 0 ? configurationBefore(world, view, id, index) : undefined;
+  const own = details.kept(`members ${id} ${index}`, `${code}`, (world) => world.entry(id, index));
+  const { voters = [], learners = [] } = own?.membership ?? {};
+  if (learners.length === 0) {
+    return undefined;
+  }
+  // A snapshot may have replaced the earlier entries of some logs. All logs share one answer, or the entry would seem to differ.
+  const before = details.kept(`members before ${index} ${code}`, "", (world) => {
+    const codes = world.logWindow(index, 1);
+    const holders = view.replicas.filter((holder) => codes[holder.id - 1] === code);
+    return holders
+      .map((holder) => configurationBefore(world, view, holder.id, index))
+      .find(Boolean);
+  });
   const isSame = before && !isJoint(before) && before.voters.join() === voters.join();
   const added = isSame ? learners.filter((learner) => !before.learners.includes(learner)) : [];
   return added.length > 0 ? joined("items", replicaSpans(added)) : undefined;
