@@ -194,6 +194,17 @@ test("on a phone, the status and the answers are in sight", async ({ context, pa
   await expect(status).toContainText("Put a value");
   await expect(status).toBeInViewport({ ratio: 1 });
   await put(page, "x", "1");
+  for (const height of [640, 740, 844]) {
+    await page.setViewportSize({ ...phone, height });
+    const isFormFree = await status.evaluate((output) => {
+      scrollTo(0, 0);
+      const box = output.getBoundingClientRect();
+      const form = document.querySelector("form")?.getBoundingClientRect() ?? box;
+      return box.bottom <= form.top || box.top >= form.bottom;
+    });
+    expect(isFormFree, `${height} px`).toBe(true);
+  }
+  await page.setViewportSize(phone);
   for (const control of ["#put", "#afresh"]) {
     await page.locator(control).evaluate((button) => button.scrollIntoView(false));
     await expect(status).toBeInViewport({ ratio: 1 });
