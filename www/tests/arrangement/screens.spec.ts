@@ -90,6 +90,27 @@ const SCREENS: readonly Screen[] = [
   { name: "the course's files", address: "#course", last: "raft-course button" },
 ];
 
+test("a low phone on its side shows the sentence, the cluster and the controls together", async ({
+  page,
+}) => {
+  await page.goto("./#laboratory");
+  await page.locator("raft-timeline").waitFor();
+  for (const [width, height] of [
+    [750, 342],
+    [802, 293],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await nextFrames(page, 5);
+    // The lower window has no room for the site's header as well.
+    const top = height < 320 ? ((await page.locator(".top > .line").boundingBox())?.y ?? 0) : 0;
+    for (const part of ["raft-stage", "raft-client-form", "raft-transport"]) {
+      const box = await page.locator(part).boundingBox();
+      const bottom = box && box.y + box.height - top;
+      expect.soft(bottom, `${part} at ${height} px`).toBeLessThanOrEqual(height);
+    }
+  }
+});
+
 for (const [width, height] of [
   [1280, 800],
   [375, 667],

@@ -109,6 +109,12 @@ export const siteLayout = css`
       --_added-height: 0px;
     }
   }
+  /* A still lower window has no welcome, and a smaller picture; see page.css. */
+  @media (width > 36em) and (height < 22em) {
+    .laboratory.site {
+      --_added-height: max(-2rem, 100svh - 22rem);
+    }
+  }
   @container ${WINDOW} {
     .laboratory.site {
       --_gap: 0.375rem;

@@ -44,8 +44,10 @@ export function zoomFor(
   const roomy = Math.min(width / fullSize.width, height / fullHeight);
   const kept = largeFontHeights?.(parts).kept;
   const legible = kept ? Math.min(fontZoom, height / kept) : fontZoom;
-  // A stage that is narrower than any layout shows a smaller picture.
-  const fitting = width < SIDE_MIN ? 1 : width / SIZE_MIN.width;
+  // A stage that is narrower or lower than any layout shows a smaller picture.
+  const heightMin = parts.ring ? SIZE_MIN.height : 1;
+  const isCollapsed = Math.min(width, height) < SIDE_MIN;
+  const fitting = isCollapsed ? 1 : Math.min(width / SIZE_MIN.width, height / heightMin);
   return Math.min(fitting, Math.max(1, roomy, legible));
 }
 
