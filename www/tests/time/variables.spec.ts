@@ -4,6 +4,7 @@ import how from "../../../src/text/en/how.json" with { type: "json" };
 import words from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { menuVariables, variableList } from "../../src/cluster/stage/menu/variable-list.js";
+import type { RaftStage } from "../../src/cluster/stage/raft-stage.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { perform } from "../../src/model/core/demonstrations.js";
 import { TRACKED_MAX } from "../../src/model/core/world/detail-cache.js";
@@ -198,6 +199,45 @@ test("the help's variables leave R2, and the messages on their way to it, in sig
       const y = from.y + from.height / 2 + share * (to.y - from.y);
       const message = { x: x - 6, y: y - 6, width: 12, height: 12 };
       expect.soft(overlap(menu, message), `${share} of the way at ${width} px`).toBe(false);
+    }
+  }
+});
+
+test("the help's variables cover no message's words, at any step of the repair", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openAsVisitor(page);
+  for (const [width, height] of [
+    [1280, 800],
+    [390, 844],
+    [360, 640],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await openHelp(cluster, "Explore");
+    await cluster.getByRole("button", { name: "Follow the paper's variables" }).click();
+    await cluster.locator(".variables").waitFor();
+    for (let step = 0; step < 4; step += 1) {
+      await laidOut(cluster);
+      const menu = await boxOf(cluster.locator("raft-action-menu"));
+      const labels = await cluster.locator("raft-stage").evaluate((stage: RaftStage) => {
+        const { x: left, y: top, width } = stage.getBoundingClientRect();
+        const zoom = width / (stage.layout?.width ?? width);
+        const own = stage.drawing?.plates.filter(({ message }) =>
+          [message.from, message.to].includes(2),
+        );
+        return (own ?? []).map(({ x, y, r, halfWidth, lines }) => ({
+          lines: lines.length,
+          x: left + zoom * (x - halfWidth),
+          y: top + zoom * (y - r),
+          width: 2 * zoom * halfWidth,
+          height: 2 * zoom * r,
+        }));
+      });
+      // Beside the list, the narrowest phone has room only for an append's brief label.
+      const linesMin = width > 360 ? 2 : 1;
+      const readable = labels.map((label) => label.lines >= linesMin && !overlap(menu, label));
+      expect.soft(readable, `R2's message at step ${step} and ${width} px`).toEqual([true]);
+      await button(cluster, "Step forward").click();
     }
   }
 });

@@ -6,6 +6,7 @@ import { replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import type { Variable } from "../../base/text/variables.js";
 import { tagOf } from "../../base/wasm/match.js";
+import type { Rect } from "../../picture/paint/layout.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
@@ -38,6 +39,7 @@ export class RaftActionMenu extends LitElement {
     peers: { attribute: false },
     choose: { attribute: false },
     dismiss: { attribute: false },
+    moved: { attribute: false },
     explained: { state: true },
     page: { state: true },
     towards: { state: true },
@@ -51,6 +53,8 @@ export class RaftActionMenu extends LitElement {
   declare peers: Surroundings["peers"];
   declare choose: (item: MenuItem) => void;
   declare dismiss: () => void;
+  /** Called when `variablesArea` has changed. */
+  declare moved: () => void;
   /** The label of the item whose explanation is shown. The items themselves are rebuilt in each frame. */
   declare private explained: string | undefined;
   /** The page that is shown: 0 for the main verbs, from 1 for the items under “More”, or `VARIABLES`. */
@@ -58,6 +62,8 @@ export class RaftActionMenu extends LitElement {
   /** The receiving end of the chosen direction of a link, or `undefined` for both directions. */
   declare private towards: number | undefined;
 
+  /** The part of the stage that the variables cover, while they are shown. */
+  variablesArea: Rect | undefined;
   /** The content and the surroundings for which the menu was last placed. */
   #placedFor = "";
   #hadFocus = true;
@@ -233,6 +239,11 @@ export class RaftActionMenu extends LitElement {
     style.top = `${place.y}px`;
     style.maxHeight = page > 0 ? `${place.h}px` : "";
     style.minHeight = `${this.#tallest}px`;
+    const area = page === VARIABLES ? place : undefined;
+    if (JSON.stringify(area) !== JSON.stringify(this.variablesArea)) {
+      this.variablesArea = area;
+      this.moved();
+    }
 
     const dots = tetherOf(place, around).map(({ x, y }) => `M${x - place.x} ${y - place.y}h0`);
     const [line, end] = this.renderRoot.querySelectorAll(".tether path");

@@ -251,6 +251,7 @@ export class RaftStage extends Part {
       { ...scene, overwrites },
       {
         ...look,
+        covered: this.#stage && this.#menu.coveredIn(this.#stage),
         // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
         focus:
           (this.#input.isFocusVisible ? this.pointed : undefined) ??

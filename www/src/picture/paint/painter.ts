@@ -12,7 +12,7 @@ import type { Scene } from "../scene/scene.js";
 import { Backdrop } from "./backdrop.js";
 import type { Drawing, Picture } from "./drawing.js";
 import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
-import { gapBetween, type Size } from "./layout.js";
+import { discIn, gapBetween, type Size } from "./layout.js";
 import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
 import { drawMachines, placeMachines } from "./logs/machines.js";
@@ -121,7 +121,13 @@ export class Painter {
     const flight = placeMessages(picture).map((it) => withArrow(it, look, covers));
     const plates = this.#arranger.arrange(
       labelMessages(brush, picture, flight),
-      [...taken, ...bands, ...voterColumn(picture), ...(legend ? [legend] : [])],
+      [
+        ...taken,
+        ...bands,
+        ...voterColumn(picture),
+        ...(legend ? [legend] : []),
+        ...(look.covered ? [discIn(look.covered)] : []),
+      ],
       bands.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
       look.playing === true && !look.reducedMotion,
     );

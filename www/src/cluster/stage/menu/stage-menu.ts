@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
 import { COMMANDS, type Command } from "../../../model/core/commands.js";
-import type { Disc } from "../../../picture/paint/layout.js";
+import type { Disc, Rect } from "../../../picture/paint/layout.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
 import { clusterRoot } from "../../ui/cluster-root.js";
@@ -70,6 +70,13 @@ export class StageMenu {
     }
   };
 
+  /** Returns the area under a replica's variables, in layout units. A message's menu follows its label, which must not flee from it. */
+  coveredIn({ zoom }: Stage): Rect | undefined {
+    const isReplica = this.#host.controller.state.opened?.kind === "replica";
+    const area = isReplica ? this.#element?.variablesArea : undefined;
+    return area && { x: area.x / zoom, y: area.y / zoom, w: area.w / zoom, h: area.h / zoom };
+  }
+
   get #element() {
     return this.#host.renderRoot.querySelector("raft-action-menu");
   }
@@ -92,6 +99,7 @@ export class StageMenu {
         .around=${this.#around(stage, opened)}
         .peers=${this.#peers(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}
+        .moved=${() => this.#host.controller.redraw()}
         .dismiss=${() => this.#close(opened)}
         @keydown=${(event: KeyboardEvent) => this.#keydown(event, opened)}
         @focusout=${this.#left}
