@@ -34,6 +34,8 @@ export interface ColumnNeeds {
   readonly last: number;
   /** The indices that keep their commands longest, before the newest ones. */
   readonly named: readonly number[];
+  /** The first index at which the logs conflict. It keeps its commands after the named ones, if no entry is folded away. */
+  readonly conflict?: number | undefined;
   /** The widths of the widest term and command. The latter is 0 if no command can be shown. */
   readonly termWidth: number;
   readonly commandWidth: number;
@@ -128,16 +130,15 @@ function fill(
   height: number,
   narrow: number,
   wide: number | undefined,
-  { last, named }: ColumnNeeds,
+  { last, named, conflict }: ColumnNeeds,
 ): Column[] {
   const indices = Array.from({ length: last }, (_, at) => at + 1);
   const count =
     wide === undefined
       ? 0
       : clamp(0, Math.floor((room - last * narrow) / Math.max(1, wide - narrow)), last);
-  const worded = [
-    ...new Set([...named.filter((index) => index <= last), ...indices.toReversed()]),
-  ].slice(0, count);
+  const urgent = named.concat(conflict ?? []).filter((index) => index <= last);
+  const worded = [...new Set([...urgent, ...indices.toReversed()])].slice(0, count);
   const even = Math.min(room / Math.max(COLUMNS_MIN, last), WORDED.widest * height);
   const wordedPitch = Math.max(wide ?? 0, count === last ? even : 0);
   const barePitch =

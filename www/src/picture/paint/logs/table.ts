@@ -130,6 +130,7 @@ export class LogTable {
     const needs = {
       last: heads.last,
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
+      conflict: heads.differ?.first,
       termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
       commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, plan, scene),
       tagWidth: roomForTags(brush, plan, picture),

@@ -39,6 +39,8 @@ const ASIDES = {
   near: [0, 0.5, -0.5, 1, -1, 1.6, -1.6],
   far: [1, 1.6, 2.2, 2.8, 3.4, 4].flatMap((aside) => [aside, -aside]),
 };
+/** The distances from its message at which a label is tried last, and the number of directions. */
+const AROUND = { distances: [40, 55, 70, 85, 100, 115, 130], directions: 24 };
 /**
  * The weights in the cost of a label's position, where moving the label by one pixel costs 1.
  * `crowding` is charged for each pixel that is missing from a gap, and the others once.
@@ -76,17 +78,51 @@ export function bestPlace(
   return { ...best, spot: spot ?? best.spot };
 }
 
+/** Returns the best place in any direction from the middle of a track that has no room along it. */
+export function placeAround(
+  { track }: PlacedMessage,
+  label: Box,
+  surroundings: Surroundings,
+): Place {
+  const { start, end } = freeStretch(track, { r: 0, halfWidth: 0 });
+  const spot = spotAt(track, Math.min(track.isCut ? 0.5 : 1, (start + end) / 2));
+  const places = AROUND.distances.flatMap((distance) =>
+    Array.from({ length: AROUND.directions }, (_, turn) => {
+      const angle = (2 * Math.PI * turn) / AROUND.directions;
+      const wanted = {
+        x: spot.x + distance * Math.cos(angle),
+        y: spot.y + distance * Math.sin(angle),
+      };
+      return placeAt(wanted, spot, spot, label, surroundings);
+    }),
+  );
+  return places.reduce((best, place) => (place.cost < best.cost ? place : best));
+}
+
 function tryPlace(
   spot: Spot,
   aside: number,
   home: Point,
+  label: Box,
+  surroundings: Surroundings,
+): Place {
+  const [cos, sin] = [Math.cos(spot.angle), Math.sin(spot.angle)];
+  const offset = aside * (label.halfWidth * Math.abs(sin) + label.r * Math.abs(cos));
+  const wanted = { x: spot.x - sin * offset, y: spot.y + cos * offset };
+  const place = placeAt(wanted, spot, home, label, surroundings);
+  return aside === 0 ? place : { ...place, cost: place.cost + COSTS.aside + Math.abs(offset) };
+}
+
+/** Moves a label into the room, and weighs its distance from home and the things that it crowds. */
+function placeAt(
+  wanted: Point,
+  spot: Spot,
+  home: Point,
   { r, halfWidth }: Box,
   { obstacles, arrowheads, room }: Surroundings,
 ): Place {
-  const [cos, sin] = [Math.cos(spot.angle), Math.sin(spot.angle)];
-  const offset = aside * (halfWidth * Math.abs(sin) + r * Math.abs(cos));
-  const x = clamp(halfWidth + 1, spot.x - sin * offset, room.width - halfWidth - 1);
-  const y = clamp(r + 2, spot.y + cos * offset, room.height - r - 2);
+  const x = clamp(halfWidth + 1, wanted.x, room.width - halfWidth - 1);
+  const y = clamp(r + 2, wanted.y, room.height - r - 2);
   const box = { x, y, r, halfWidth };
   const tie = { x: spot.x, y: spot.y, r: 0, halfWidth: 0 };
   const isTied = gapBetween(box, tie) > 0;
@@ -100,7 +136,6 @@ function tryPlace(
   const cost =
     Math.hypot(x - home.x, y - home.y) +
     COSTS.crowding * crowding +
-    (aside === 0 ? 0 : COSTS.aside + Math.abs(offset)) +
     (arrowheads.some((head) => gapBetween(box, head) < 0) ? COSTS.arrowhead : 0) +
     (covers ? COSTS.covering : 0);
   return { x, y, spot, home, covers, cost };

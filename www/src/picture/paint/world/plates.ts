@@ -6,7 +6,7 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { Point } from "../../canvas/hit.js";
 import { type Disc, gapBetween, type Size } from "../layout.js";
 import { ARROWHEAD, arrowheadAt, type PlacedMessage } from "./flight.js";
-import { bestPlace, type Place, type Surroundings } from "./plate-place.js";
+import { bestPlace, type Place, placeAround, type Surroundings } from "./plate-place.js";
 import { isSameLink, spotOnTrack } from "./tracks.js";
 
 /** The text of a message, and the size of its plate. `r` is half the plate's height. */
@@ -164,5 +164,12 @@ function choose(
     }
     covering = choices[0] ?? covering;
   }
-  return isNeeded ? covering : undefined;
+  if (isNeeded) {
+    return covering;
+  }
+  // A caption speaks of a followed message, so a line to a distant label is better than no words.
+  const distant = isFollowed && !track.corners ? labels : [];
+  return distant
+    .map((label) => ({ label, place: placeAround(placed, label, surroundings) }))
+    .find(({ place }) => !place.covers);
 }
