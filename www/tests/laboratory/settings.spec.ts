@@ -177,11 +177,12 @@ test("a typed setting stays, and those that depend on it give way", async ({
   await expectShown({ "Operations a second": "6", Clients: "1" });
 });
 
-test("each change of a setting can be undone", async ({ sharedPage: page }) => {
+test("the one “Undo” takes back each change of a setting", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
   await showTab(cluster, "Settings");
-  const undo = cluster.getByRole("button", { name: "Undo the last setting" });
+  const undo = cluster.getByRole("button", { name: /^Undo/ });
+  expect(await undo.count()).toBe(1);
   await expect(undo).toBeDisabled();
   const before = await view(cluster);
   const latency = cluster.getByLabel("Latency to, ms");

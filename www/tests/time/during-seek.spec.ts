@@ -104,7 +104,6 @@ test("no press and no script acts during a seek that is too long to wait for", a
     ...PRESSES,
     getHere: () => controller.requests.getHere(1),
     attempt: () => controller.attempt(CRASH),
-    undoSetting: () => controller.undoSetting(),
   };
   controller.time.seek({ to: { time_us: 36_000_000_000 } });
   const refusal = { name: "SimulationError", code: "refused", message: words.still_replaying };

@@ -240,11 +240,6 @@ export const COMMANDS = {
     enabled: ({ run }) => Boolean(run?.interventionsUntil(Infinity).length),
     run: (controller) => controller.undo(),
   },
-  undoSetting: {
-    ...named("undo_setting", "u"),
-    enabled: ({ undoable }) => undoable.length > 0,
-    run: (controller) => controller.undoSetting(),
-  },
   inspectCluster: {
     ...named("inspect_cluster", "Escape"),
     run: (controller) =>

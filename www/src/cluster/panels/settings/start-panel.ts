@@ -9,10 +9,8 @@ import words from "../../../../../src/text/en/settings.json" with { type: "json"
 import type { Flaw } from "../../../../pkg/raftarium.js";
 import { flawTitle } from "../../../base/text/flaws.js";
 import { say } from "../../../base/text/say.js";
-import { COMMANDS } from "../../../model/core/commands.js";
 import { delaysOf } from "../../../model/core/settings.js";
 import type { State } from "../../../model/core/state.js";
-import { commandButton } from "../../ui/command-button.js";
 import { choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
@@ -32,7 +30,7 @@ interface Draft {
 
 export class RaftStartPanel extends Part {
   static override properties = { draft: { state: true }, refusal: { state: true } };
-  static override readonly draws = ["run", "frame", "shipped", "undoable"] as const;
+  static override readonly draws = ["run", "frame", "shipped"] as const;
   /** The settings that the user has changed for the next restart. */
   declare private draft: Draft | undefined;
   /** The reason why the cluster did not start. */
@@ -54,9 +52,6 @@ export class RaftStartPanel extends Part {
       }
       .fields {
         align-items: end;
-      }
-      .buttons + h2 {
-        margin-top: 0.75rem;
       }
     `,
   ];
@@ -83,9 +78,6 @@ export class RaftStartPanel extends Part {
       this.refusal = restart(controller, { ...scenario, replicas, spares, timing });
     };
     return html`
-      <p class="buttons">
-        ${commandButton(COMMANDS.undoSetting, controller)}
-      </p>
       <h2>${words.restart_with_other_settings}</h2>
       <p class="muted">${words.restart_about}</p>
       <div class="fields">

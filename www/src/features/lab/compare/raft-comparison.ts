@@ -57,7 +57,7 @@ export class RaftComparison extends Part {
     running: { state: true },
     status: { state: true },
   };
-  static override readonly draws = ["run", "undoable"] as const;
+  static override readonly draws = ["run"] as const;
   static override styles = [shared, panel, linkButton, style];
 
   declare private plan: Plan;

@@ -34,7 +34,7 @@ export function undoLastPress(
       ? figureBranch
       : run.call("branchBefore", done.length - press.length);
     narrator.forgetAfter(moment);
-    store.set({ undoable: [], comparison: undefined });
+    store.set({ comparison: undefined });
     time.seek({ branch, to: { moment } });
     // The branches of earlier undos would otherwise pile up.
     run.call("discardUnusedBranches", figureBranch);
