@@ -1,8 +1,9 @@
 /** Replaces `src/base/wasm/modules.ts` in the builds that load only what a page uses. */
+import { fetchFile } from "../../src/base/loading/address.js";
 import { Lazy } from "../../src/base/loading/lazy.js";
 import { compile } from "../../src/base/wasm/compile.js";
 
-const moduleAt = (url: URL) => new Lazy(() => fetch(url).then(compile));
+const moduleAt = (url: URL) => new Lazy(() => fetchFile(url).then(compile));
 
 export const PLAYER_MODULE = moduleAt(new URL("../../pkg/player_bg.wasm", import.meta.url));
 export const STORIES_MODULE = moduleAt(new URL("../../pkg/stories_bg.wasm", import.meta.url));

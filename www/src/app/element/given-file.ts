@@ -11,7 +11,8 @@ type Reading = { readonly text: string } | { readonly reason: () => string };
 /** Reads the file at an absolute address. Never rejects. */
 export async function readAddress(address: string, signal: AbortSignal): Promise<Reading> {
   if (address.startsWith("file:")) {
-    return { reason: () => words.file_needs_server };
+    const isOnDisk = location.protocol === "file:";
+    return { reason: () => (isOnDisk ? words.file_needs_server : words.file_on_disk) };
   }
   if (address.startsWith("data:")) {
     return decoded(() => dataIn(address));
@@ -25,7 +26,8 @@ export async function readAddress(address: string, signal: AbortSignal): Promise
     const file = await bodyOf(response);
     return file ? decoded(() => file) : { reason: () => words.file_too_large };
   } catch (error) {
-    return { reason: () => say(words.load_again, { error: errorText(error) }) };
+    // The browser hides the cause from scripts, and even the page's own origin may redirect to another.
+    return { reason: () => say(words.file_not_fetched, { error: errorText(error) }) };
   }
 }
 
@@ -59,7 +61,8 @@ function dataIn(address: string): Blob {
   const comma = address.indexOf(",");
   const unescaped = address
     .slice(comma + 1)
+    .replace(/#.*/s, "")
     .replace(/%([\da-f]{2})/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
-  const bytes = /;\s*base64$/i.test(address.slice(0, comma)) ? atob(unescaped) : unescaped;
+  const bytes = /;\s*base64\s*$/i.test(address.slice(0, comma)) ? atob(unescaped) : unescaped;
   return new Blob([Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))]);
 }

@@ -1,4 +1,5 @@
 /** Replaces a built figure by its tag when the reader needs a cluster, and fetches the script for that. */
+import { forHistory } from "../../base/loading/address.js";
 import { focusRegion } from "../../cluster/ui/focus.js";
 import { attributesIn } from "../../features/authoring/first-line.js";
 import { followLinks } from "../../features/authoring/logs/links.js";
@@ -49,7 +50,7 @@ export function offerLiveTag(
       followLinks(figure, signal, async (_, link) => {
         if (link) {
           // The table reads the address once it has loaded.
-          history.replaceState(history.state, "", (link as HTMLAnchorElement).href);
+          history.replaceState(history.state, "", forHistory((link as HTMLAnchorElement).href));
         }
         await goLive();
       });

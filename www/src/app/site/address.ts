@@ -5,6 +5,7 @@
  * touches the address.
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { forHistory } from "../../base/loading/address.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Assignment } from "../../features/guide/exercise/homework.js";
 import type { State } from "../../model/core/state.js";
@@ -324,7 +325,11 @@ export class AddressBar {
     const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
     const { sharedRun } = this.#cluster.controller.state;
     const assignment = this.#assignment();
-    history[how]({ isFirstVisit, sharedRun, assignment }, "", `${bareAddress()}${fragment}`);
+    history[how](
+      { isFirstVisit, sharedRun, assignment },
+      "",
+      forHistory(`${bareAddress()}${fragment}`),
+    );
     this.#next = "replaceState";
   }
 }

@@ -1,4 +1,5 @@
 /** Finds and fetches translations. The site's early script uses this file too. */
+import { fetchFile } from "../loading/address.js";
 import type { Translations } from "../text/language.js";
 
 /** A language file, such as `raftarium.zh-Hans.js`, adds itself to this global object, and sends an event of this name. */
@@ -27,7 +28,7 @@ export function matching(tag: string, codes: readonly string[]): string | undefi
 
 /** Resolves to nothing if the download fails, because English will do. */
 export function fetchTranslations(address: string): Promise<Translations | undefined> {
-  return fetch(address)
+  return fetchFile(address)
     .then((response) => (response.ok ? response.json() : undefined))
     .catch(() => undefined);
 }

@@ -2,6 +2,7 @@
  * Notices that a site was published anew. `raftarium-light.js` and `player.html` keep their names, so a cached copy may
  * name parts that the server has deleted. Even a reload uses that copy until it expires.
  */
+import { fetchFile } from "./address.js";
 
 /** The message about a failed download waits at most this long for the server. */
 const TIMEOUT_MS = 4000;
@@ -33,7 +34,7 @@ export async function refreshEntry(): Promise<void> {
 
 async function compare(address: string, part: string): Promise<void> {
   try {
-    const response = await fetch(address, { cache: "reload" });
+    const response = await fetchFile(address, { cache: "reload" });
     isReplaced = response.ok && !(await response.text()).includes(part);
   } catch {
     // The connection is down, as the caller's message says.

@@ -35,7 +35,7 @@ export function announceFragments(figure: Element): void {
     opened.slide === now.slide &&
     figure.closest("section")?.matches(".present")
   ) {
-    history.replaceState(history.state, "", new URL(hash, location.href));
+    history.replaceState(history.state, "", new URL(hash, document.URL));
     dispatchEvent(new HashChangeEvent("hashchange"));
   }
 }

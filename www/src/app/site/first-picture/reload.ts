@@ -2,6 +2,7 @@
  * Chromium chooses the address to reload before it notifies the page. If the page writes a newer
  * address after that, Chromium loads the older one, and drops `history.state`. WebKit loses that state too.
  */
+import { forHistory } from "../../../base/loading/address.js";
 import { stored } from "../../../cluster/ui/storage.js";
 
 const KEY = "raftarium.last-address";
@@ -25,7 +26,7 @@ export function keepAddressAcrossReload(): void {
     // A site that has moved keeps its new address. Redirects by way of another origin are not counted.
     const hasMoved = arrival?.redirectCount || last?.path !== location.pathname;
     if (isReload && !hasMoved) {
-      history.replaceState(last.state, "", last.href);
+      history.replaceState(last.state, "", forHistory(last.href));
     }
   });
   window.addEventListener("pagehide", () => {

@@ -8,6 +8,7 @@ import {
   matching,
   runLanguageFile,
 } from "../../../base/languages/translations.js";
+import { forHistory } from "../../../base/loading/address.js";
 import type { Translations } from "../../../base/text/language.js";
 import { markLanguage } from "../../route.js";
 
@@ -55,7 +56,7 @@ function choose(code: string): void {
   if (url.searchParams.has("lang")) {
     // Otherwise a reload would undo the choice.
     url.searchParams.set("lang", code);
-    history.replaceState(history.state, "", url);
+    history.replaceState(history.state, "", forHistory(url));
   }
   void show(code);
 }
