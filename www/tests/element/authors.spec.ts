@@ -6,10 +6,10 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { say } from "../../src/base/text/say.js";
 import { type System, snippet } from "../../src/base/text/snippets.js";
-import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
+import { call, expect, goTo, leaderOf, openPage, ready, test, view } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { use } from "../menus.mjs";
-import { host, rehost } from "./host-page.js";
+import { host, rehost, replaceBody } from "./host-page.js";
 
 const ODD = `It's "cut" & <b>is</b> {{ x }} {% y %} \`z\` *a* $1 \\n &amp; 领导者`;
 
@@ -226,42 +226,53 @@ test("a mistake in a tag is named once", async ({ page }) => {
     [`parts="guide" scenario='{"steps": [{"say": "R1's log is long."}]}'`, "&#39;"],
   ] as const) {
     warnings.length = 0;
-    const cluster = await rehost(page, `<raft-cluster ${attributes}></raft-cluster>`);
+    const cluster = await replaceBody(page, `<raft-cluster ${attributes}></raft-cluster>`);
     await expect(cluster.getByText(advice).first()).toBeVisible();
     expect(warnings).toEqual([expect.stringContaining(advice)]);
   }
 });
 
-test("a slip in a captioned tag shows the error and the paragraph, until a script uses the cluster", async ({
+test("a tag whose source fails shows the error and the paragraph, until it gets a good source", async ({
   sharedPage: page,
 }) => {
-  const tag = `<raft-cluster parts="guide" scenario='{"title": "A" "steps": []}'><p>Mine.</p></raft-cluster>`;
-  const uses: ((element: RaftCluster) => unknown)[] = [
-    (element) => void element.put("x", "1"),
-    (element) => element.apply({ crash: { replica: 1 } }),
-    (element) => element.open("first-election"),
+  const cases: [string, (element: RaftCluster) => unknown][] = [
+    [`parts="guide" scenario='{"title": "A" "steps": []}'`, (it) => it.open("first-election")],
+    ['scenario="failovr" seed="3"', (it) => it.setAttribute("scenario", "failover")],
+    ['scenario="lesson-44"', (it) => it.setAttribute("scenario", "lesson-4")],
+    ['link="#run.1.A"', (it) => it.setAttribute("link", "#learn.lesson-2")],
   ];
-  for (const use of uses) {
-    const figure = await host(page, tag);
-    await expect(figure.getByRole("alert")).toContainText("can't be run");
+  await host(page, "<raft-cluster paused></raft-cluster>");
+  for (const [attributes, mend] of cases) {
+    const figure = await replaceBody(
+      page,
+      `<raft-cluster ${attributes}><p>Mine.</p></raft-cluster>`,
+    );
+    await expect(figure.getByRole("alert")).toBeVisible();
+    expect(await call(figure, (it) => it.put("x", "1").catch(({ name }) => name))).toBe(
+      "NoWorldError",
+    );
     expect(await call(figure, (element) => element.open("{"))).toBe(false);
     await expect(page.getByText("Mine.")).toBeVisible();
-    await expect(
-      figure.locator("raft-stage, raft-guide, button").filter({ visible: true }),
-    ).toHaveCount(0);
+    await expect(figure.locator("raft-stage, raft-guide, button")).toHaveCount(0);
     expect((await boxOf(figure)).height).toBeLessThan(200);
-    await call(figure, use);
+    expect(await call(figure, ({ simulation }) => simulation)).toBeUndefined();
+    await call(figure, mend);
+    await ready(figure);
     await expect(figure.locator("raft-stage")).toBeVisible();
+    await expect(figure.getByRole("alert")).toHaveCount(0);
     await expect(page.getByText("Mine.")).toBeHidden();
   }
 });
 
-for (const attributes of ['scenario="lesson-44"', 'parts="guide" seed="-1"']) {
-  test(`a tag with ${attributes} shows the default scenario`, async ({ sharedPage: page }) => {
-    const figure = await host(page, `<raft-cluster ${attributes}></raft-cluster>`);
-    await expect(figure.locator("raft-guide")).toBeVisible();
-  });
-}
+test("a bad seed is only ignored", async ({ sharedPage: page }) => {
+  const tag = '<raft-cluster scenario="failover" seed="-1"></raft-cluster>';
+  const figure = await host(page, tag);
+  await expect(figure.locator("raft-stage")).toBeVisible();
+  await expect(figure.getByRole("alert")).toContainText("seed");
+  expect(await call(figure, ({ scenario }) => scenario)).toBe("failover");
+  await call(figure, (it) => Object.assign(it, { seed: -2, scenario: "partition" }) && undefined);
+  expect(await call(figure, (it) => it.simulation?.scenario().title)).toMatch(/partition/i);
+});
 
 test("on a phone, “Next” stays in one place under captions of any length", async ({
   sharedPage: page,

@@ -9,8 +9,15 @@ export async function host(page: Page, body: string, head = ""): Promise<Locator
   return rehost(page, body, head);
 }
 
-/** Replaces the body of the open page, and returns its cluster. */
+/** Replaces the body of the open page, and returns its cluster once that runs. */
 export async function rehost(page: Page, body: string, head = ""): Promise<Locator> {
+  const cluster = await replaceBody(page, body, head);
+  await ready(cluster);
+  return cluster;
+}
+
+/** Like `rehost`, but does not wait for a run. */
+export async function replaceBody(page: Page, body: string, head = ""): Promise<Locator> {
   await page.evaluate(
     ({ body, head }) => {
       document.querySelector("raft-cluster")?.remove();
@@ -23,9 +30,7 @@ export async function rehost(page: Page, body: string, head = ""): Promise<Locat
     },
     { body, head },
   );
-  const cluster = page.locator("raft-cluster").first();
-  await ready(cluster);
-  return cluster;
+  return page.locator("raft-cluster").first();
 }
 
 /** Prints the page, and returns the texts in each cluster's picture at that time. */

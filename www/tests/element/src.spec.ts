@@ -1,7 +1,8 @@
 /** The attribute `src`, which loads a figure from a file. */
 import type { Locator, Page, Route } from "@playwright/test";
+import failures from "../../../src/text/en/failures.json" with { type: "json" };
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import { call, expect, ready, test } from "../cluster.js";
+import { call, choose, clickOnStage, expect, ready, test } from "../cluster.js";
 import { printed } from "./host-page.js";
 
 const TITLE = "Élection à 100% #1";
@@ -112,6 +113,7 @@ test("a file that can't be opened is named with the cause, above the tag's parag
   const cases: [string, Answer, RegExp][] = [
     ["gone.json", { status: 404 }, /404/],
     ["offline.json", (route) => route.abort(), /connection/],
+    ["shared.json", (route) => route.abort(), /CORS.*connect-src/],
     ["typo.json", { body: '{"replica": 3}' }, /replicas/],
     ["latin.json", { body: Buffer.from(SCENARIO, "latin1") }, /UTF-8/],
     ["word.json", { body: "nothing" }, /nothing/],
@@ -144,7 +146,75 @@ test("a file that can't be opened is named with the cause, above the tag's parag
   await expect(cluster.getByRole("alert")).toContainText("gone.json");
   await expect(cluster.locator("raft-stage")).toBeVisible();
   expect(await titleOf(cluster)).toBe(TITLE);
-  expect(complaints.splice(0).filter((text) => !/404|offline|ERR_FAILED/.test(text))).toEqual([]);
+  expect(
+    complaints.splice(0).filter((text) => !/404|offline|shared|ERR_FAILED/.test(text)),
+  ).toEqual([]);
+});
+
+test("a served page that names a file on a disk is not said to be on a disk", async ({ page }) => {
+  const cluster = await openNotes(page, '<raft-cluster src="file:///notes/a.json"></raft-cluster>');
+  await expect(cluster.getByRole("alert")).toContainText(failures.file_on_disk);
+});
+
+test("an address is resolved when it is set, even if the element's code arrives later", async ({
+  page,
+}) => {
+  const cluster = await openNotes(page, "", { "a.json": { body: SCENARIO } });
+  await page.evaluate(async () => {
+    await customElements.whenDefined("raft-cluster");
+    document.body.innerHTML = '<raft-cluster src="a.json" paused></raft-cluster>';
+    history.pushState(null, "", "../other/");
+  });
+  await expect.poll(() => seenIn(page)).toEqual([TITLE]);
+  expect(await call(cluster, ({ src }) => src)).toBe("a.json");
+});
+
+test("a script's action waits for a lesson whose code is still on its way", async ({ page }) => {
+  const cluster = await openNotes(page, '<raft-cluster level="none" paused></raft-cluster>');
+  await ready(cluster);
+  await call(cluster, (it) => {
+    // Both lessons wait for the same download.
+    it.link = "#learn.failover.1";
+    it.link = "#learn.partition.1";
+    it.apply({ crash: { replica: 2 } });
+  });
+  await expect.poll(() => seenIn(page)).toHaveLength(2);
+  expect(await call(cluster, (it) => it.controller.source)).toBe("partition");
+  expect(await call(cluster, (it) => it.simulation?.view().replicas[1]?.status)).toBe("crashed");
+});
+
+test("the reader acts on the shown run during a download, and a script does not", async ({
+  page,
+}) => {
+  const { release, file } = heldBack(SCENARIO);
+  const cluster = await openNotes(page, "<raft-cluster paused></raft-cluster>", { "a.json": file });
+  await ready(cluster);
+  const crashed = () =>
+    call(cluster, (it) =>
+      it.simulation?.view().replicas.flatMap(({ id, status }) => (status === "crashed" ? id : [])),
+    );
+  await call(cluster, (it) => {
+    it.src = "a.json";
+    it.apply({ crash: { replica: 1 } });
+  });
+  await clickOnStage(cluster, 2);
+  await choose(cluster, "Crash");
+  expect(await crashed()).toEqual([2]);
+  release();
+  await expect.poll(() => titleOf(cluster)).toBe(TITLE);
+  expect(await crashed()).toEqual([1]);
+});
+
+test("clearing src cancels its download", async ({ page }) => {
+  const { file } = heldBack(SCENARIO);
+  const asked = page.waitForRequest("**/a.json");
+  const tag = '<raft-cluster src="a.json" paused></raft-cluster>';
+  const cluster = await openNotes(page, tag, { "a.json": file });
+  const request = await asked;
+  await call(cluster, (it) => it.removeAttribute("src"));
+  await expect.poll(() => request.failure()?.errorText).toBe("net::ERR_ABORTED");
+  await ready(cluster);
+  expect(await call(cluster, ({ scenario }) => scenario)).toBe("first-election");
 });
 
 test("a file that fails late is explained in the element's language", async ({ page }) => {
@@ -198,12 +268,13 @@ test("an address with its data opens under a policy that forbids fetching it", a
   const addresses = [
     `data:application/json;base64,${Buffer.from(SCENARIO).toString("base64")}`,
     `data:text/plain,${encodeURIComponent(SCENARIO)}`,
+    `data:application/json;base64 ,${Buffer.from(SCENARIO).toString("base64")}#figure-1`,
     `data:application/json;base64,${"!".repeat(5000)}`,
   ];
   // pandoc writes this role.
   const tags = addresses.map((it) => `<raft-cluster role="img" src="${it}" paused></raft-cluster>`);
   const clusters = await openNotes(page, policy + tags.join(""));
-  for (const cluster of [clusters.nth(0), clusters.nth(1)]) {
+  for (const cluster of [clusters.nth(0), clusters.nth(1), clusters.nth(2)]) {
     await cluster.evaluate((it) => it.scrollIntoView());
     await expect.poll(() => titleOf(cluster)).toBe(TITLE);
     await expect(cluster).not.toHaveAttribute("role");

@@ -17,7 +17,6 @@ import { isLesson } from "../../model/core/world/is-lesson.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
-import { Fallback } from "./fallback.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
@@ -55,6 +54,7 @@ const DRAWS: readonly (keyof State)[] = [
   "failure",
   "givenUp",
   "unavailable",
+  "refusal",
   "stageMode",
   "panel",
   "tab",
@@ -75,7 +75,6 @@ export class ClusterView implements ReactiveController {
   readonly figure: StillPicture;
   readonly #host: RaftCluster;
   readonly #downloads: Downloads;
-  readonly #fallback: Fallback;
   readonly #width: Width;
   #dropZone: HTMLElement | null = null;
   /** The lesson that the reader has left for the laboratory. */
@@ -91,8 +90,6 @@ export class ClusterView implements ReactiveController {
     this.given = new GivenSource(host, controller, this.#downloads);
     this.mistakes = new Mistakes(host);
     controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
-    this.#fallback = new Fallback(host);
-    controller.observe(this.#fallback);
     this.figure = new StillPicture(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
@@ -175,13 +172,13 @@ export class ClusterView implements ReactiveController {
   }
 
   render() {
-    const { unavailable, failure, run } = this.controller.state;
+    const { unavailable, refusal, failure, run } = this.controller.state;
     const { file } = this.given;
     if (unavailable !== undefined) {
       return absent(unavailable);
     }
-    if (file && failure !== undefined && this.#fallback.isUnwanted) {
-      return absent(failure, { offersRetry: false });
+    if (refusal !== undefined) {
+      return absent(failure ?? refusal, { offersRetry: false });
     }
     return html`${this.figure.render()}${file?.isAwaited && !run ? loading() : this.#cluster()}`;
   }
@@ -203,7 +200,7 @@ export class ClusterView implements ReactiveController {
     const fits = (text: string) => fitsLine(host.renderRoot, text);
     controller.narrator.room = isGuided ? undefined : { ...narratorRoom(options), fits };
     controller.hasExplain = !isGuided && hasExplain(options);
-    return isGuided ? this.#guided(parts.has("guide")) : laboratory(controller, options);
+    return isGuided ? this.#guided() : laboratory(controller, options);
   }
 
   get #hasLesson(): boolean {
@@ -213,16 +210,14 @@ export class ClusterView implements ReactiveController {
     return this.given.isGuided || isExercise(source) || isHosts;
   }
 
-  #guided(isInParts: boolean) {
+  #guided() {
     const { controller } = this;
     if (GUIDE.value) {
       const { guided, addGuide } = GUIDE.value;
-      // Our own site has no paragraph to show instead.
-      const showsOnlyError = isInParts && this.#fallback.isUnwanted && !controller.fillsWindow;
       const layout = layoutIn(this.#host.layout);
       const guidedController = addGuide(controller);
       guidedController.guide.standsAlone = !this.given.isGuided && !controller.fillsWindow;
-      return guided(guidedController, { layout, showsOnlyError }, () => this.#explore());
+      return guided(guidedController, layout, () => this.#explore());
     }
     this.given.waitFor(this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate()));
     const { failure } = controller.state;

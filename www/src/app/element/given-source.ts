@@ -1,6 +1,7 @@
 /**
  * Interprets the value that the host page sets as `scenario`, `link` or `src`. The value can be a run, a
- * shipped lesson, or a lesson that the host has written.
+ * shipped lesson, or a lesson that the host has written. The latest value wins, and clearing its property
+ * gives the default. `model/core/wanted-run.ts` has the rule for the calls that wait meanwhile.
  */
 import type { LitElement } from "lit";
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
@@ -22,8 +23,10 @@ import { readAddress } from "./given-file.js";
 import type { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
 
+type Property = "scenario" | "link" | "src";
+
 interface Source {
-  given: WorldSource | null | undefined;
+  given: WorldSource | undefined;
   used?: WorldSource;
   /** The file that `src` names. Its text is the source, once it has arrived. */
   readonly file?: { readonly name: string; isAwaited: boolean };
@@ -40,6 +43,8 @@ export class GivenSource {
   readonly #downloads: Downloads;
   /** The last source that the host gave, and the source that the controller got for it. */
   #last: Source = { given: undefined };
+  /** The property that holds that source. */
+  #property: Property | undefined;
   /** The functions that end the waits for the downloads of that source. */
   readonly #waits: (() => void)[] = [];
   /**
@@ -65,7 +70,33 @@ export class GivenSource {
     return source === this.#last.used ? (this.#last.given ?? source) : source;
   }
 
-  set(given: WorldSource | null | undefined): void {
+  /** Takes the new value of a property. That of `src` must be an absolute address. */
+  set(property: Property, value: WorldSource | null | undefined): void {
+    if (value === null || value === undefined || value === "") {
+      // A framework's wrapper passes all three properties, also those without a value.
+      if (property === this.#property) {
+        this.#property = undefined;
+        this.#setScenario(undefined);
+      }
+      return;
+    }
+    this.#property = property;
+    if (property === "src") {
+      this.#setFile(String(value));
+    } else if (property === "link") {
+      this.#setLink(String(value));
+    } else {
+      this.#setScenario(value);
+    }
+  }
+
+  /** Opens a source at once, as the value of `scenario`. Returns false if that fails. */
+  open(given: WorldSource, seed: number | undefined): boolean {
+    this.#property = "scenario";
+    return this.#controller.open(this.#convert(given), seed, "host");
+  }
+
+  #setScenario(given: WorldSource | undefined): void {
     const controller = this.#controller;
     const text = typeof given === "string" ? withoutPunctuation(given.trim()) : "";
     const name = text.replace(/^#learn\./, "");
@@ -77,6 +108,9 @@ export class GivenSource {
     if (destination) {
       this.#openLesson(name, destination);
     } else if (page) {
+      if (!controller.run) {
+        controller.source = undefined;
+      }
       this.#withGuide((guide) => guide.school.openPage(page));
     } else if (shipped !== undefined) {
       this.#withGuide((guide) => {
@@ -84,25 +118,20 @@ export class GivenSource {
         controller.source = shipped;
       });
     } else {
-      controller.source = given === null || given === undefined ? given : this.convert(given);
+      controller.source = given === undefined ? given : this.#convert(given);
     }
   }
 
   /** Opens a link, which may be a full URL or only its fragment. */
-  setLink(link: string | null | undefined): void {
-    if (link !== null && link !== undefined && link !== "") {
-      const fragment = link.slice(Math.max(0, link.indexOf("#"))).replace(/^#?/, "#");
-      this.set(fragment);
-      this.note({ link: fragment });
-    }
+  #setLink(link: string): void {
+    const fragment = link.slice(Math.max(0, link.indexOf("#"))).replace(/^#?/, "#");
+    this.#setScenario(fragment);
+    this.note({ link: fragment });
   }
 
   /** Loads the file at an address. A run that has begun goes on until the file has arrived. */
-  setFile(written: string): void {
+  #setFile(address: string): void {
     const [host, controller] = [this.#host, this.#controller];
-    const address = URL.canParse(written, host.baseURI)
-      ? new URL(written, host.baseURI).href
-      : written;
     const file = { name: shortAddress(address), isAwaited: true };
     const source: Source = { given: undefined, file };
     this.#replace(source);
@@ -111,17 +140,16 @@ export class GivenSource {
     host.requestUpdate();
     this.#after(readAddress(address, download.signal), (reading) => {
       file.isAwaited = false;
-      const text = "text" in reading ? reading.text : undefined;
-      if (text !== undefined || !controller.run) {
+      if ("text" in reading) {
+        const { text } = reading;
         this.isGuided = false;
         Object.assign(source, { given: text, used: text });
-        controller.session.file = text === undefined ? undefined : { name: file.name, text };
+        controller.session.file = { name: file.name, text };
         controller.source = text;
-      }
-      if ("reason" in reading) {
+      } else {
         const message = () =>
           say(failures.file_not_opened, { file: file.name, reason: reading.reason() });
-        controller.fail({ message, code: "scenario" });
+        controller.session.wanted.fail({ message, code: "scenario" });
       }
       // The first world needs the arrangement that suits its source, such as the guide.
       host.requestUpdate();
@@ -144,7 +172,7 @@ export class GivenSource {
    * Converts a source from the host into the form that the controller takes, and remembers both
    * forms. An exercise object becomes JSON text, and any other source is unchanged.
    */
-  convert(given: WorldSource): WorldSource {
+  #convert(given: WorldSource): WorldSource {
     const text = typeof given === "object" && "steps" in given ? plain(given) : undefined;
     const used = typeof text === "string" && isExercise(text) ? text : given;
     this.#replace({ given, used });
@@ -164,6 +192,7 @@ export class GivenSource {
       this.#host.requestUpdate();
     }
     this.#last = source;
+    this.#controller.session.wanted.replace();
     for (const end of this.#waits.splice(0)) {
       end();
     }
@@ -181,7 +210,7 @@ export class GivenSource {
   #openLesson(name: string, destination: Destination): void {
     this.#after(this.#loadSchool(), (school) => {
       if (!school.openAt(destination)) {
-        this.#controller.fail({
+        this.#controller.session.wanted.fail({
           message: () => say(words.no_such_lesson, { name }),
           code: "scenario",
         });
@@ -199,9 +228,9 @@ export class GivenSource {
 
   /** Calls `open` after a download, unless the host has set another source meanwhile. */
   #after<T>(download: Promise<T>, open: (code: T) => unknown): void {
-    const wanted = this.#last;
+    const { wanted } = this.#controller.session;
     this.waitFor(
-      download.then((code) => wanted === this.#last && inLanguageOf(this.#host, () => open(code))),
+      wanted.requestAfter(download, (code) => inLanguageOf(this.#host, () => open(code))),
     );
   }
 }

@@ -33,14 +33,14 @@ export function addGuide(controller: Controller): GuidedController {
  */
 export function guided(
   controller: GuidedController,
-  { layout, showsOnlyError }: { layout: StepLayout | undefined; showsOnlyError: boolean },
+  layout: StepLayout | undefined,
   explore: () => void,
 ) {
   const { guide, coursePage, failure, unopened, offersRetry } = controller.state;
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide && isFigure(guide);
-  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-only-error=${showsOnlyError} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"

@@ -48,7 +48,7 @@ export const printLayout = css`
     raft-side-panel:not(:has(raft-event-list)),
     raft-branches,
     .banner,
-    .printout:has(~ [data-covered], ~ [data-compares], ~ [data-only-error]),
+    .printout:has(~ [data-covered], ~ [data-compares]),
     .instead.picture ~ .laboratory {
       display: none;
     }

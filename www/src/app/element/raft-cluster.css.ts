@@ -172,7 +172,7 @@ export const layout = css`
     }
     /* A slide offers a height; see fit.ts. Unlike a minimum, this strut yields to a height that the host has set. */
     @media screen {
-      .guided:not([data-only-error])::before {
+      .guided::before {
         content: "";
         grid-area: 1 / 1 / -1;
         overflow: hidden;
@@ -192,24 +192,6 @@ export const layout = css`
       max-width: min(44rem, 100% - 32px);
       margin-block-end: min(1.5rem, 24px);
     }
-  }
-
-  /* See fallback.ts. The tag's own content stands for the figure, and the error can't be closed. */
-  .cluster.guided[data-only-error] {
-    display: block;
-    height: auto;
-    min-height: 0;
-  }
-  .cluster.guided[data-only-error] .banner {
-    position: static;
-    box-shadow: none;
-  }
-  .guided[data-only-error] > :not(.banner),
-  .guided[data-only-error] .banner button {
-    display: none;
-  }
-  .instead:has(~ [data-only-error]) {
-    display: block;
   }
 
   ${laboratoryLayout}

@@ -24,6 +24,7 @@ import type {
   Simulation,
 } from "../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../base/languages/languages.js";
+import { withoutLogin } from "../../base/loading/address.js";
 import { Lazy } from "../../base/loading/lazy.js";
 import { inEnglish } from "../../base/text/language.js";
 import { NoWorldError } from "../../base/wasm/errors.js";
@@ -43,6 +44,7 @@ import { FIRST_SCENARIO } from "../../model/core/state.js";
 import type { RunningWorld, WorldSource } from "../../model/core/world/running-world.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { absent, loading } from "./absent.js";
+import type { DeleteAnswer, GetAnswer, PutAnswer } from "./answers.js";
 import type { ClusterView } from "./cluster-view.js";
 import { turnToDownload } from "./download-turn.js";
 import { BROWSER } from "./platform.js";
@@ -148,8 +150,8 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   set scenario(scenario: WorldSource | Lesson | null | undefined) {
     const source = scenario as WorldSource | null | undefined;
-    this.#early.scenario = source ?? FIRST_SCENARIO;
-    this.#call(({ given }) => given.set(source));
+    this.#early.scenario = source || FIRST_SCENARIO;
+    this.#call(({ given }) => given.set("scenario", source));
   }
 
   /**
@@ -163,7 +165,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set link(link: string | null | undefined) {
-    this.#call(({ given }) => given.setLink(link));
+    this.#call(({ given }) => given.set("link", link));
   }
 
   /** The address of a file with a scenario, a recording or a lesson. Setting it loads the file. */
@@ -173,10 +175,10 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   set src(src: string | null | undefined) {
     this.#src = String(src ?? "").trim();
-    const address = this.#src;
-    if (address !== "") {
-      this.#call(({ given }) => given.setFile(address));
-    }
+    // The view may arrive after a router has changed the page's address.
+    const isAddress = this.#src !== "" && URL.canParse(this.#src, this.baseURI);
+    const address = isAddress ? withoutLogin(this.#src, this.baseURI) : this.#src;
+    this.#call(({ given }) => given.set("src", address));
   }
 
   /** The seed in use. Setting it restarts the cluster. */
@@ -289,12 +291,12 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Pauses, and runs the next event of any kind. */
   step(): void {
-    this.#call(({ controller }) => controller.step());
+    this.#move(({ controller }) => controller.step());
   }
 
   /** Pauses, and runs up to and including the next event that is not a clock tick. */
   stepOverTicks(): void {
-    this.#call(({ controller }) => controller.stepOverTicks());
+    this.#move(({ controller }) => controller.stepOverTicks());
   }
 
   /**
@@ -307,31 +309,33 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Goes backwards or forwards to the moment after the given number of events. */
   goTo(events: number): void {
-    this.#call(({ figure }) => figure.keepMoment());
-    this.#call(({ controller }) => controller.goTo(events));
+    this.#move(({ figure, controller }) => {
+      figure.keepMoment();
+      controller.goTo(events);
+    });
   }
 
   /**
-   * Writes `value` under `key` as client 1, and waits for the answer in virtual time. Before
-   * `raft-ready`, it first waits for the world to start. Rejects with a `SimulationError` if the
+   * Writes `value` under `key` as client 1, and waits for the answer in virtual time. It first
+   * waits for the run that was last asked for. Rejects with a `SimulationError` if the
    * request is refused, with a `GaveUpError` if the client gives up, with a `NoWorldError` if the
-   * world is closed before it answers, and with a `CoreError` if the core fails.
+   * source fails or the world is closed before it answers, and with a `CoreError` if the core fails.
    */
-  put(key: string, value: string): Promise<Answer> {
-    return this.ask({ put: { key, value } });
+  put(key: string, value: string): Promise<PutAnswer> {
+    return this.ask({ put: { key, value } }) as Promise<PutAnswer>;
   }
 
   /**
    * Reads `key` as client 1, and waits for the answer in virtual time. `reads` chooses how the read
    * is served, and defaults to the protocol's setting.
    */
-  get(key: string, reads?: ReadMode): Promise<Answer> {
-    return this.ask({ get: { key } }, reads);
+  get(key: string, reads?: ReadMode): Promise<GetAnswer> {
+    return this.ask({ get: { key } }, reads) as Promise<GetAnswer>;
   }
 
   /** Removes `key`, as client 1, and waits for the answer, in virtual time. */
-  delete(key: string): Promise<Answer> {
-    return this.ask({ delete: { key } });
+  delete(key: string): Promise<DeleteAnswer> {
+    return this.ask({ delete: { key } }) as Promise<DeleteAnswer>;
   }
 
   /** Sends any operation as client 1. See `put` for the errors. */
@@ -354,8 +358,8 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /**
    * Applies an action to the world. Throws a `SimulationError` if the action is refused, and a
-   * `NoWorldError` if no world exists or is expected. If the world has not started yet, applies the
-   * action once it has started, and reports a refusal with `raft-error` instead of throwing.
+   * `NoWorldError` if no world exists or is expected. If the run that was last asked for has not
+   * begun, applies the action once it has, and reports a refusal with `raft-error` instead of throwing.
    */
   apply(action: Action): void {
     this.#call(({ controller }) => controller.apply(action, "host"));
@@ -363,10 +367,14 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /**
    * Applies an action to the world, or shows in the status line why it was refused. Returns true if
-   * it was applied.
+   * it was applied. Unlike `apply`, it returns false instead of waiting for a run.
    */
   attempt(action: Action): boolean {
-    return inLanguageOf(this, () => this.#view?.controller.attempt(action, "host")) ?? false;
+    const controller = this.#view?.controller;
+    if (!controller || controller.session.delays("host")) {
+      return false;
+    }
+    return inLanguageOf(this, () => controller.attempt(action, "host"));
   }
 
   /**
@@ -380,10 +388,8 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.#queue.push(() => this.open(scenario, seed));
       return true;
     }
-    const { controller, given } = this.#view;
-    return inLanguageOf(this, () =>
-      controller.open(given.convert(scenario as WorldSource), seed, "host"),
-    );
+    const { given } = this.#view;
+    return inLanguageOf(this, () => given.open(scenario as WorldSource, seed));
   }
 
   /** Shows the subject in the inspector. */
@@ -486,8 +492,20 @@ export class RaftCluster extends anyDocument(LitElement) {
   #setPlaying(playing: boolean): void {
     this.#early.playing = playing;
     this.#call(({ controller }) => {
-      controller.playing = playing;
+      const set = () => {
+        controller.playing = playing;
+      };
+      set();
+      // A step or a seek that is waiting will pause the run, although it was called earlier.
+      if (controller.session.wanted.hasCalls) {
+        controller.session.whenThere(set, { by: "host", movesTime: true }).catch(() => undefined);
+      }
     });
+  }
+
+  /** Steps or seeks in the run that was last asked for. */
+  #move(move: (view: ClusterView) => void): void {
+    this.#call((view) => view.controller.moveForHost(() => move(view)));
   }
 
   /** Makes a call at once if the view is there, and otherwise when it arrives. */

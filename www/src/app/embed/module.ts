@@ -24,6 +24,7 @@ export { CoreError, GaveUpError, NoWorldError } from "../../base/wasm/errors.js"
 export type { RaftStepDetail } from "../../features/authoring/story/raft-story.js";
 export type { Activity, By, CameOfIt, Did, Statement } from "../../model/core/activity.js";
 export type { Failure, RaftClusterEventMap } from "../../model/core/events.js";
+export type { DeleteAnswer, GetAnswer, PutAnswer } from "../element/answers.js";
 export { RaftCluster, RaftLogs, RaftStory };
 
 if (typeof customElements !== "undefined" && typeof document !== "undefined") {

@@ -60,8 +60,8 @@ export class Requests {
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = session.isComing
-      ? session.whenThere(() => this.#request(what, how, form?.target))
+    const answer = session.delays(by)
+      ? session.whenThere(() => this.#request(what, how, form?.target), { by })
       : this.#request(what, how, form?.target);
     // Scripts and lessons also ask in the user's name, and keep their timing.
     narrator.acted(form ? "person" : "host");

@@ -50,7 +50,7 @@ function stepsIn(cluster: RaftCluster): Stepper {
   return {
     get steps() {
       const guide = cluster.controller?.state.guide;
-      const isShown = cluster.shadowRoot?.querySelector(":not([data-only-error]) > raft-guide");
+      const isShown = cluster.shadowRoot?.querySelector("raft-guide");
       return guide && isShown && !guide.place && !guide.exercise ? guide.lesson.steps.length : 0;
     },
     get step() {
