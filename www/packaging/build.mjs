@@ -105,6 +105,15 @@ const languageFiles = languageCodes().map((code) => {
 const LANGUAGE_TYPES = "./types/language.d.ts";
 writeFileSync(join(npm, LANGUAGE_TYPES), "export {};\n");
 
+mkdirSync(join(npm, "types/packaging"));
+copyFileSync(join(www, "packaging/jsx.d.ts"), join(npm, "types/packaging/jsx.d.ts"));
+const ELEMENT_TYPES = "./types/index.d.ts";
+writeFileSync(
+  join(npm, ELEMENT_TYPES),
+  'import "./packaging/jsx.js";\nexport * from "./src/app/embed/module.js";\n',
+);
+const licences = ["./LICENSE-APACHE", "./LICENSE-MIT", "./THIRD-PARTY-LICENCES.txt"];
+
 const types = (/** @type {string} */ entry) => `./types/src/app/embed/${entry}.d.ts`;
 writeFileSync(
   join(npm, "package.json"),
@@ -132,8 +141,9 @@ writeFileSync(
       // Before version 8, Vite's development server moves a package's scripts away from their `.wasm` file.
       // So do the bundlers for servers.
       exports: {
-        ".": { types: types("module"), development: "./inline.js", default: "./raftarium.js" },
-        "./inline": { types: types("module"), default: "./inline.js" },
+        ".": { types: ELEMENT_TYPES, development: "./inline.js", default: "./raftarium.js" },
+        "./inline": { types: ELEMENT_TYPES, default: "./inline.js" },
+        "./standalone.js": { types: "./types/packaging/jsx.d.ts", default: "./standalone.js" },
         "./core": {
           node: { types: types("core.inline"), default: "./core.inline.js" },
           default: { types: types("core"), development: "./core.inline.js", default: "./core.js" },
@@ -156,10 +166,11 @@ writeFileSync(
         "./raftarium_bg.wasm": "./raftarium_bg.wasm",
         "./raftarium-node_bg.wasm": "./raftarium-node_bg.wasm",
         "./custom-elements.json": "./custom-elements.json",
+        ...Object.fromEntries(licences.map((name) => [name, name])),
         "./package.json": "./package.json",
       },
-      types: types("module"),
-      sideEffects: ["./raftarium.js", "./inline.js", ...languageFiles],
+      types: ELEMENT_TYPES,
+      sideEffects: ["./raftarium.js", "./inline.js", "./standalone.js", ...languageFiles],
       dependencies: { lit: dependencies.lit },
     },
     null,

@@ -1,0 +1,33 @@
+// This file only has to compile, under `strict` and without `skipLibCheck`.
+
+import "raftarium/standalone.js";
+import type { RaftCluster } from "raftarium";
+
+export const tags = (
+  <>
+    <raft-cluster scenario={{ replicas: 3 }} level="play" layout="rows" theme="dark" data-poster="1" />
+    <raft-logs answers>S1: 1 2</raft-logs>
+    <raft-story layout="slide" text="S1 wins" onraft-step={({ detail }) => detail.steps.toFixed()} />
+    {/* @ts-expect-error */}
+    <raft-cluster level="step" />
+    {/* @ts-expect-error */}
+    <raft-cluster layout="row" />
+    {/* @ts-expect-error */}
+    <raft-cluster theme="Dark" />
+    {/* @ts-expect-error */}
+    <raft-cluster replicas={3} />
+    {/* @ts-expect-error */}
+    <raft-story layout="ring" />
+  </>
+);
+
+export async function use(cluster: RaftCluster, level: string) {
+  cluster.level = level;
+  const value: string | undefined = (await cluster.get("x")).value?.value;
+  const existed: boolean | undefined = (await cluster.delete("x")).deleted?.existed;
+  // @ts-expect-error: A get is never answered as a put is.
+  const isConfused = (await cluster.get("x")) === "written";
+  // @ts-expect-error: Nor is a put answered as a compare-and-set is.
+  const isSwapped = (await cluster.put("x", "1")) === "swapped";
+  return [value, existed, isConfused, isSwapped, (await cluster.get("x")) === "expired"];
+}
