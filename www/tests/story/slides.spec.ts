@@ -76,7 +76,7 @@ test("Marp's clicker steps through a slide, which is repeated only while it is p
   await expect(pictures(story)).toHaveText(STOPS.slice(1, 2));
 });
 
-test("a cluster that shows only its error has no fragments, until a script uses it", async ({
+test("a cluster that shows only its error has no fragments, until it gets a good source", async ({
   page,
 }) => {
   const tag = '<raft-cluster parts="guide" scenario="{"><p>Mine.</p></raft-cluster>';
@@ -86,7 +86,7 @@ test("a cluster that shows only its error has no fragments, until a script uses 
   );
   const cluster = page.locator("raft-cluster[parts=guide]");
   const fragments = page.locator("raft-cluster + .raft-steps .fragment");
-  await ready(cluster);
+  await expect(cluster.getByRole("alert")).toBeVisible();
   await expect(page.locator("raft-story + .raft-steps")).toBeAttached();
   await expect(fragments).toHaveCount(0);
   await call(cluster, (element) => element.open("failover"));
