@@ -309,6 +309,8 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Goes backwards or forwards to the moment after the given number of events. */
   goTo(events: number): void {
+    // A figure prints without a run, and a new run forgets this choice, so it is noted both now and then.
+    this.#call(({ figure }) => figure.keepMoment());
     this.#move(({ figure, controller }) => {
       figure.keepMoment();
       controller.goTo(events);
