@@ -40,7 +40,7 @@ export function addGuide(controller: Controller): GuidedController {
  */
 export function guided(
   controller: GuidedController,
-  { layout, showsOnlyError }: { layout: StepLayout | undefined; showsOnlyError: boolean },
+  layout: StepLayout | undefined,
   explore: () => void,
 ) {
   const { run, guide, coursePage, failure, unopened, offersRetry } = controller.state;
@@ -48,7 +48,7 @@ export function guided(
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide && isFigure(guide);
   const hasMoves = Boolean(run?.scenario.by_hand && guide && !isBrief);
-  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-moves=${hasMoves} ?data-only-error=${showsOnlyError} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-moves=${hasMoves} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"
