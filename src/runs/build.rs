@@ -1,9 +1,9 @@
-//! Lists the shipped test files and the details of the scenarios' lessons, and gives the links their sentences.
+//! Lists the shipped test files and the details of the scenarios' lessons, and generates the macros for the sentences.
 
 use raftarium_sentence::generate;
 
 /// The files of `src/text/en` that this package uses.
-const SUBJECTS: &[&str] = &["links"];
+const SUBJECTS: &[&str] = &["findings", "links"];
 
 fn main() {
     println!("cargo::rustc-check-cfg=cfg(rust_analyzer)");

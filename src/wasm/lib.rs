@@ -29,6 +29,7 @@ mod compare;
 mod course;
 pub mod error;
 mod export;
+mod findings;
 mod kind;
 mod lesson;
 mod link;
@@ -45,6 +46,8 @@ mod why;
 pub use course::{CourseFile, course_files, default_choice, is_test_file};
 use error::throw;
 pub use error::{SimulationError, SimulationErrorCode};
+#[doc(hidden)]
+pub use findings::{FigureFinding, check_figure, misplaced_field};
 pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
 pub use link::{is_link, link_of, open_link};

@@ -1,8 +1,9 @@
 // A cluster whose `src` names `three.json`.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 
 /** Puts the file into a site's folder, and writes a page with its tag. */
 export function addFile(folder, page, address, head = "") {
@@ -32,4 +33,19 @@ export async function asksForServer({ page, complaints }) {
   await page.getByText("Three replicas elect a leader.").waitFor();
   assert.deepEqual(complaints, []);
   await page.close();
+}
+
+/** mdBook copies a chapter out of its folder. Our preprocessor puts the file into the tag, so no address or server matters. */
+export async function showsFileInEveryCopy(browser, { work, shipped, run, open }) {
+  const site = join(work, "file-in-mdbook");
+  rmSync(site, { recursive: true, force: true });
+  addFile(join(site, "src/week"), "file.md", "three.json");
+  cpSync(join(shipped, "raftarium.js"), join(site, "raftarium.js"));
+  writeFileSync(join(site, "src/SUMMARY.md"), "- [A file](week/file.md)\n");
+  const html = 'output.html = { site-url = "/course/", additional-js = ["raftarium.js"] }';
+  writeFileSync(join(site, "book.toml"), `${html}\npreprocessor.raftarium.command = "raftarium notes --mdbook"\n`);
+  run(site, "mdbook", "build");
+  for (const page of ["week/file.html", "index.html", "print.html"]) {
+    await showsFile(await open(browser, pathToFileURL(join(site, "book", page)).href));
+  }
 }

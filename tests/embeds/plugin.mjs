@@ -16,7 +16,8 @@ export async function checksPlugin(site, work) {
   const renderer = await createMarkdownRenderer(site, { highlight: () => "", config: (md) => md.use(plugin) });
   const cases = JSON.parse(readFileSync(IGNORED, "utf8"));
   cases.push({ markdown: "Text\n\n<raft-cluster></raft-cluster>\n", warning: "a.md:3: warning: <raft-cluster>" });
-  cases.push({ markdown: 'Text\n\n<raft-cluster scenario="brigde" />\n', warning: "a.md:3: warning: There is no scenario" });
+  const unknown = 'Text\n\n<raft-cluster scenario="brigde" />\n';
+  assert.throws(() => renderer.render(unknown, { path: "a.md" }), /a\.md:3: error: There is no scenario/);
   for (const { markdown, warning } of cases) {
     const printed = warningsOf(() => renderer.render(markdown, { path: "a.md" }));
     assert.ok(printed.includes(warning), `${markdown}: ${printed}`);

@@ -120,6 +120,17 @@ fn steps_that_wait_for_messages_keep_their_moments() {
     assert_eq!(times_us, expected_us);
 }
 
+/// The reader's request arrives and is answered first, and triggers neither step.
+#[test]
+fn steps_that_wait_for_a_client_keep_their_moments() {
+    let [file, link] = ["json", "link"].map(|ending| case(&format!("0.11.0/two-clients.{ending}")));
+    assert_eq!(link.recording.scenario, file.recording.scenario);
+    let mut world = file.recording.beginning().expect("it is valid");
+    world.run_until(1_000_000);
+    let times_us: Vec<u64> = world.story().iter().map(|it| it.at_us).collect();
+    assert_eq!(times_us, [240_000, 270_000]);
+}
+
 /// The page of 0.10.0 made a put beside a waiting one from seven actions.
 #[test]
 fn a_press_of_seven_actions_keeps_its_digest() {

@@ -344,8 +344,8 @@ const TOPICS: &[Topic] = &[
              story with the line `# stops` if it is meant to end at a line that cannot happen.",
             "To draw them inside a build, run `pandoc --filter raftarium`, or add these lines to mdBook's book.toml:",
             "  [preprocessor.raftarium]\n  command = \"raftarium notes --mdbook\"",
-            "Exit status: 0 if there are at most warnings and doubts; 1 if a line cannot happen or a claim is false; \
-             2 if a block is not understood, or there is none.",
+            "Exit status: 0 if there are at most warnings and doubts; 1 if a line cannot happen, a claim is false or \
+             a cluster has a mistake; 2 if a block is not understood, a cluster cannot run, or there is no figure.",
         ],
     },
     Topic {

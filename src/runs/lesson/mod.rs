@@ -37,6 +37,7 @@ mod shipped;
 mod subject;
 
 use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use raftarium_sim::goal::is_called;
 use raftarium_sim::scenario::action::Action;
 use raftarium_sim::scenario::{Scenario, Story, StoryEvent, StoryStep, TimedAction};
@@ -93,6 +94,9 @@ pub struct Step {
     /// If set, only an event of this replica triggers the step.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replica: Option<ReplicaId>,
+    /// If set, only an event of this client triggers the step.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub client: Option<ClientId>,
     /// The virtual time in microseconds at which playback towards this step starts. If it is later than the
     /// previous step, the page skips the time in between.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -280,6 +284,7 @@ impl Lesson {
             at_us: step.at_us,
             on: step.on,
             replica: step.replica,
+            client: step.client,
         });
         let mut recording = self.recording.clone();
         recording.scenario.story = Story::Steps(steps.collect());

@@ -107,7 +107,8 @@ pub enum Named<'a> {
 }
 
 impl Action {
-    pub(crate) fn name(&self) -> &'static str {
+    /// Returns the name that the action has in a file.
+    pub fn name(&self) -> &'static str {
         Self::NAMES[usize::from(self.tag())]
     }
 

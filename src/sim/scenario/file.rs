@@ -18,6 +18,11 @@ macro_rules! scenario_file {
             pub(crate) candidates_catch_up: Option<bool>,
         }
 
+        impl Scenario {
+            /// The names of a scenario's fields.
+            pub const FIELDS: &[&str] = &[$(stringify!($field),)* "candidates_catch_up"];
+        }
+
         impl Default for ScenarioFile {
             fn default() -> Self {
                 let Scenario { $($field,)* .. } = Scenario::default();

@@ -3,11 +3,14 @@
 use std::fmt;
 
 use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use serde::de::{self, Deserialize, Deserializer, SeqAccess, Visitor};
 use serde::{Deserialize as Read, Serialize};
 
 use super::ScenarioError;
-use super::limits::{NARRATION_BYTES_MAX, NUMBER_MAX, Valid, apart, replica, size, within};
+use super::limits::{
+    NARRATION_BYTES_MAX, NUMBER_MAX, Valid, WORKING_CLIENTS_MAX, apart, replica, size, within,
+};
 use crate::view::MessageKind;
 
 /// The narration that tells the viewer of a scenario what to watch for. In a file it is a text, or a list of
@@ -40,6 +43,9 @@ pub struct StoryStep {
     /// Only events of this replica count.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replica: Option<ReplicaId>,
+    /// Only events of this client count: its messages, its answers and its sessions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub client: Option<ClientId>,
 }
 
 /// An event that can trigger a step of a narration. Each is a kind of [trace
@@ -95,7 +101,8 @@ pub enum StoryEvent {
     Arrived {
         /// The kind of the message.
         kind: MessageKind,
-        /// The sender: a replica's number, or `"client"` for the reader. By default, any sender counts.
+        /// The sender: a replica's number, or `"client"` for the reader. By default, any sender counts. To name
+        /// another client, omit this field, and give the step a `client`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[cfg_attr(target_family = "wasm", tsify(type = "number | \"client\""))]
         from: Option<Party>,
@@ -110,7 +117,7 @@ pub enum StoryEvent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Read)]
 #[serde(
     rename_all = "snake_case",
-    expecting = "expected the number of a replica, or `client`"
+    expecting = "expected the number of a replica, or `client`; to wait for another client, give the step a `client`"
 )]
 pub enum Party {
     /// The user's own client.
@@ -160,6 +167,9 @@ fn validate_steps(steps: &[StoryStep], replicas: u16) -> Valid {
         }
         if let Some(id) = step.replica {
             replica("replica", id, replicas).map_err(faulty)?;
+        }
+        if let Some(ClientId(id)) = step.client {
+            within("client", id, 1..=1 + WORKING_CLIENTS_MAX).map_err(faulty)?;
         }
         if let Some(StoryEvent::Arrived { kind, from, to }) = step.on {
             let checked = validate_ends(kind, from, to, replicas);

@@ -3,9 +3,11 @@
 use std::sync::Arc;
 
 use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 
 use crate::client::PERSON;
 use crate::network::packet::{Fate, Packet};
+use crate::scenario::action::Action;
 use crate::scenario::{Party, Story, StoryEvent, StoryStep};
 use crate::view::trace::{Notice, TraceEvent};
 use crate::view::{Endpoint, StoryMoment};
@@ -52,6 +54,9 @@ impl NarrationProgress {
             step.on.is_some()
                 && step.on == narration_event(&notice.what)
                 && step.replica.is_none_or(|id| is_about(&notice.what, id))
+                && step
+                    .client
+                    .is_none_or(|id| is_about_client(&notice.what, id))
         });
     }
 
@@ -169,11 +174,33 @@ fn waits_for(step: &StoryStep, packet: &Packet) -> bool {
         Party::Client => Endpoint::Client(PERSON),
         Party::Replica(id) => Endpoint::Replica(id),
     };
-    let is_an_end = |id| [packet.from, packet.to].contains(&Endpoint::Replica(id));
+    let is_an_end = |end| [packet.from, packet.to].contains(&end);
     kind == packet.body.kind()
         && from.is_none_or(|from| endpoint(from) == packet.from)
         && to.is_none_or(|to| endpoint(to) == packet.to)
-        && step.replica.is_none_or(is_an_end)
+        && step.replica.map(Endpoint::Replica).is_none_or(is_an_end)
+        && step.client.map(Endpoint::Client).is_none_or(is_an_end)
+}
+
+fn is_about_client(what: &TraceEvent, id: ClientId) -> bool {
+    match *what {
+        TraceEvent::Answered { client, .. }
+        | TraceEvent::GaveUp { client, .. }
+        | TraceEvent::StaleRead { client, .. }
+        | TraceEvent::SessionRenewed { client, .. }
+        | TraceEvent::Done {
+            action:
+                Action::Request {
+                    client: Some(client),
+                    ..
+                }
+                | Action::Leave { client }
+                | Action::Return { client }
+                | Action::Mislead { client, .. },
+        } => client == id,
+        TraceEvent::MessageLost { from, to, .. } => [from, to].contains(&Endpoint::Client(id)),
+        _ => false,
+    }
 }
 
 /// Returns the kind of a trace event, or `None` if a narration step cannot wait for that kind.

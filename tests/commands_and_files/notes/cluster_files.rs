@@ -1,6 +1,9 @@
 //! Tests the files that clusters name in `src`.
 
-use serde_json::json;
+use std::process::Output;
+
+use base64ct::{Base64, Encoding as _};
+use serde_json::{Value, json};
 
 use super::Notes;
 use super::live::adapt_in;
@@ -18,10 +21,18 @@ fn tag(address: &str) -> String {
 
 /// Runs the command, and returns its warnings.
 fn warnings(notes: &Notes, arguments: &str) -> Vec<String> {
-    let output = notes.run(arguments, 0);
-    let lines = stdout(&output).lines();
+    lines_with(": warning: ", &notes.run(arguments, 0))
+}
+
+/// Runs the command on notes with a figure that cannot run, and returns its errors.
+fn errors(notes: &Notes, arguments: &str) -> Vec<String> {
+    lines_with(": error: ", &notes.run(arguments, 2))
+}
+
+fn lines_with(label: &str, output: &Output) -> Vec<String> {
+    let lines = stdout(output).lines();
     lines
-        .filter(|line| line.contains(": warning: "))
+        .filter(|line| line.contains(label))
         .map(|line| line.replace('\\', "/"))
         .collect()
 }
@@ -41,8 +52,8 @@ fn a_file_is_found_where_generators_publish_it() {
         let missing = warnings(&notes, "docs");
         assert!(matches!(&missing[..], [it] if it.contains("was not found")));
         notes.write(file, INVALID);
-        let expected = format!("docs/week/page.md:2: warning: {file} can't be opened");
-        let invalid = warnings(&notes, "docs");
+        let expected = format!("docs/week/page.md:2: error: {file} can't be opened");
+        let invalid = errors(&notes, "docs");
         assert!(
             matches!(&invalid[..], [it] if it.starts_with(&expected) && it.contains("`replicas`")),
             "{address}: {invalid:?}"
@@ -73,7 +84,7 @@ fn each_encoding_is_read_as_the_element_reads_it() {
     notes.write("a.json", wide);
     assert_eq!(warnings(&notes, "a.md"), [""; 0]);
     notes.write("a.json", b"{ \"title\": \"\xc9lection\" }");
-    assert!(warnings(&notes, "a.md")[0].contains("UTF-8"));
+    assert!(errors(&notes, "a.md")[0].contains("UTF-8"));
 }
 
 #[test]
@@ -140,7 +151,7 @@ fn an_earlier_copy_is_not_checked_in_place_of_its_source() {
     notes.write("notes/a.json", VALID);
     assert_eq!(warnings(&notes, "notes --out public"), [""; 0]);
     notes.write("notes/a.json", INVALID);
-    assert!(warnings(&notes, "notes --out public")[0].contains("notes/a.json can't be opened"));
+    assert!(errors(&notes, "notes --out public")[0].contains("notes/a.json can't be opened"));
 }
 
 #[test]
@@ -151,4 +162,46 @@ fn a_file_outside_the_notes_is_not_checked_in_place_of_their_own() {
         notes.write(other, EXERCISE);
     }
     assert_eq!(warnings(&notes, "course/docs"), [""; 0]);
+}
+
+/// Returns the text of the chapter `week/a.md` after the preprocessor.
+fn in_book(notes: &Notes, text: &str) -> String {
+    let chapter = json!({ "Chapter": { "path": "week/a.md", "content": text } });
+    let context = json!({ "renderer": "html", "root": notes.0.path() });
+    let book = json!([context, { "items": [chapter] }]);
+    let output = adapt_in(notes, command().args(["notes", "--mdbook"]), &book);
+    let book: Value = stdout(&output).parse().unwrap();
+    book["items"][0]["Chapter"]["content"]
+        .as_str()
+        .unwrap()
+        .into()
+}
+
+#[test]
+fn a_book_gets_each_file_inside_its_tag() {
+    let notes = Notes::with("src/week/a.json", VALID);
+    let chapter = |src: &str| {
+        format!(
+            "Été `<b>`\n\n> <raft-cluster title='src=a.json'\n> {src}></raft-cluster>\n\n<raft-cluster {src} paused></raft-cluster>\n"
+        )
+    };
+    let data = Base64::encode_string(VALID.as_bytes());
+    let expected = chapter(&format!("src=\"data:application/json;base64,{data}\""));
+    for src in [
+        "src=a.json",
+        "SRC = '/week/a.json'",
+        "src=\"/course/week/a.json?a&amp;b\"",
+        "src=\"../week/a.json\"",
+    ] {
+        assert_eq!(in_book(&notes, &chapter(src)), expected, "{src}");
+    }
+}
+
+#[test]
+fn a_book_gets_no_file_that_it_does_not_publish() {
+    let notes = Notes::with("draft.json", VALID);
+    notes.write("src/week/a.md", "");
+    for address in ["/draft.json", "../../draft.json", "missing.json"] {
+        assert_eq!(in_book(&notes, &tag(address)), tag(address));
+    }
 }

@@ -17,11 +17,13 @@ fn adapt(command: &mut Command, input: &Value) -> Output {
     adapt_in(&Notes::with("src/here.js", ""), command, input)
 }
 
+/// Runs an adapter, which must fail exactly if it reports an error.
 pub(super) fn adapt_in(notes: &Notes, command: &mut Command, input: &Value) -> Output {
     notes.write("input", input.to_string());
     let input = File::open(notes.0.path().join("input")).unwrap();
     let output = command.current_dir(&notes.0).stdin(input).output().unwrap();
-    assert!(output.status.success(), "{output:?}");
+    let has_error = stderr(&output).contains(": error: ");
+    assert_eq!(output.status.success(), !has_error, "{output:?}");
     output
 }
 
@@ -103,25 +105,26 @@ fn a_script_that_points_nowhere_gets_one_warning() {
 }
 
 #[test]
-fn each_adapter_warns_of_an_unknown_scenario_and_an_unclosed_tag() {
+fn each_adapter_reports_an_unknown_scenario_and_an_unclosed_tag() {
     let page = "<raft-cluster scenario=\"leader-crsh\"></raft-cluster>\n\n<raft-cluster paused />\n\nText\n";
     for said in [
         stderr(&book(&with_script("here.js"), page)).to_owned(),
         stderr(&document("html", "here.js", page)).to_owned(),
-        stdout(&Notes::with("a.md", page).run("a.md", 0)).to_owned(),
+        stdout(&Notes::with("a.md", page).run("a.md", 2)).to_owned(),
     ] {
-        assert_eq!(said.matches("warning: ").count(), 2, "{said}");
+        assert_eq!(said.matches(": error: ").count(), 1, "{said}");
+        assert_eq!(said.matches("warning: ").count(), 1, "{said}");
         assert!(said.contains("Did you mean `leader-crash`?"), "{said}");
         assert!(said.contains("Add </raft-cluster>"), "{said}");
     }
-    assert_eq!(findings("a.md", page, 0), ["1 warning", "3 warning"]);
-    assert_eq!(findings("a.mdx", page, 0), ["1 warning"]);
+    assert_eq!(findings("a.md", page, 2), ["1 error", "3 warning"]);
+    assert_eq!(findings("a.mdx", page, 2), ["1 error"]);
     let page = format!("<script src=raftarium.js></script>\n<RAFT-CLUSTER>\n{TAG}<raft-story/>");
     assert_eq!(findings("a.html", page, 0), ["2 warning", "4 warning"]);
 }
 
 #[test]
-fn only_a_scenario_that_the_element_would_refuse_gets_a_warning() {
+fn only_a_scenario_that_the_element_would_refuse_is_an_error() {
     let wrong = ["lesson-11", "mine.json", "Leader-Crash"];
     let right = [
         "figure-8",
@@ -133,18 +136,19 @@ fn only_a_scenario_that_the_element_would_refuse_gets_a_warning() {
         include_str!("../links/v1/own-scenario.link").trim(),
         "{\"replicas\": 3}",
         "{{ page.scenario }}",
+        "",
     ];
     let tags: Vec<_> = (wrong.iter().chain(&right))
         .map(|name| format!("<raft-cluster scenario='{name}'></raft-cluster>"))
         .collect();
     assert_eq!(
-        findings("a.html", tags.join("\n"), 0),
-        ["1 warning", "2 warning", "3 warning"]
+        findings("a.html", tags.join("\n"), 2),
+        ["1 error", "2 error", "3 error"]
     );
 }
 
 #[test]
-fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
+fn each_invalid_attribute_gets_one_finding_with_its_own_advice() {
     for (attribute, advice) in [
         ("level=step", "none, play, steps, all"),
         ("speed='1/2'", "0.01 to 100"),
@@ -166,9 +170,11 @@ fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
         ("link='https://example.edu/'", "#run."),
     ] {
         let page = format!("See <raft-cluster {attribute}></raft-cluster>");
-        let output = Notes::with("a.md", page).run("a.md", 0);
+        let is_source = attribute.starts_with("scenario") || attribute.starts_with("link");
+        let status = if is_source { 2 } else { 0 };
+        let output = Notes::with("a.md", page).run("a.md", status);
         let said = stdout(&output);
-        assert_eq!(said.matches("warning: ").count(), 1, "{attribute}: {said}");
+        assert_eq!(said.matches("a.md:1: ").count(), 1, "{attribute}: {said}");
         assert!(said.contains(advice), "{said}");
     }
     let valid = r#"<raft-cluster level=Steps controls speed=.5 seed={seed} parts="ring, logs" paused="" lang=zh-CN

@@ -3,6 +3,7 @@
 
 mod adapters;
 mod checking;
+mod cluster_figures;
 mod cluster_files;
 mod copies;
 #[cfg(unix)]

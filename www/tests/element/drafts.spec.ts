@@ -347,3 +347,30 @@ test("the first scenario offers its captions only if its figure was pasted", () 
   revise(author.controller, `player.html?scenario=${FIRST_SCENARIO}`);
   expect(textsIn(author.draft)).toEqual(readLesson(FIRST_SCENARIO).steps.map(({ say }) => say));
 });
+
+test("the captions that the run does not reach are set aside, until their author drops them", () => {
+  const story = [
+    { on: "leader_elected", say: "One." },
+    { on: "log_truncated", say: "Two." },
+    { say: "Three." },
+  ];
+  const { draft } = new Author(JSON.stringify({ seed: 1, replicas: 3, story }));
+  const [two, three] = draft.unreached;
+  expect(textsIn(draft)).toEqual(["One."]);
+  expect([two, three]).toEqual([
+    { number: 2, text: "Two." },
+    { number: 3, text: "Three." },
+  ]);
+  draft.drop(two as NonNullable<typeof two>);
+  expect(draft.unreached).toEqual([three]);
+});
+
+test("a caption keeps the client that it waits for", () => {
+  const operation = { get: { key: "x" } };
+  const actions = [{ at_us: 1_000_000, do: { request: { client: 2, operation } } }];
+  const awaited = { on: { arrived: { kind: "client_answer" } }, client: 2 };
+  const workload = { clients: 1, operations_per_second: 0 };
+  const story = [{ ...awaited, say: "C2 gets its answer." }];
+  const { draft } = new Author(JSON.stringify({ seed: 1, workload, actions, story }));
+  expect(stepsIn(draft)).toMatchObject([awaited]);
+});

@@ -41,14 +41,11 @@ test(
   "a step whose event never comes is reported once, and the picture stays",
   withLearner((learner) => {
     const story = [{ say, on: "leader_elected" }, { say, on: "snapshot_taken" }, { say }];
-    expect(reportsOf(learner, { ...R1_STARTS, story })).toEqual([
-      "",
-      expect.stringContaining("Step 2 waits for the event “snapshot_taken”"),
-      expect.stringContaining("step 2 never came"),
-    ]);
+    const missing = expect.stringContaining("Step 2 waits for the event “snapshot_taken”");
+    expect(reportsOf(learner, { ...R1_STARTS, story })).toEqual(["", missing, missing]);
     learner.guide.show(1);
     expect(learner.view.leader).toBe(1);
-    expect(logged).toEqual([expect.stringContaining("Step 2"), expect.stringContaining("Step 3")]);
+    expect(logged).toEqual([missing]);
     learner.guide.back();
     expect(learner.state.mistake).toBeUndefined();
   }),
@@ -62,7 +59,16 @@ test(
     const stopped = expect.stringMatching(/the run stopped.*R1.*stopped_by/);
     expect(reportsOf(learner, scenario)).toEqual(["", stopped, stopped]);
     expect(reportsOf(learner, { ...scenario, stopped_by: [] })).toEqual(["", "", ""]);
-    expect(logged).toHaveLength(2);
+    expect(logged).toEqual([stopped]);
+  }),
+);
+
+test(
+  "without a seed, a step that never comes gets only a warning",
+  withLearner((learner) => {
+    const story = [{ say, on: "snapshot_taken" }];
+    expect(reportsOf(learner, { replicas: 3, story })).toEqual([""]);
+    expect(logged).toEqual([expect.stringContaining("Step 1")]);
   }),
 );
 
@@ -71,7 +77,7 @@ test(
   withLearner((learner) => {
     const recording = { ...readLesson("first-election").recording, seed: 1, scenario: R1_STARTS };
     const steps = [3, 1].map((leader) => ({ say, at_us: 100_000, so: { leader } }));
-    const report = expect.stringContaining('step 1 is false at 0.100 s: {"leader":3}');
+    const report = expect.stringContaining("step 1 is false at 0.100 s");
     expect(reportsOf(learner, { title: "Mine", recording, steps })).toEqual([report, ""]);
     expect(logged).toEqual([report]);
   }),

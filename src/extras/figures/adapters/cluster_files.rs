@@ -4,13 +4,17 @@
 //! which generators publish files.
 
 use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 
+use base64ct::{Base64, Encoding as _};
 use percent_encoding::percent_decode_str;
 use raftarium_input::plain::echo;
 use raftarium_runs::document::Document;
 use raftarium_runs::lesson::Lesson;
 
+use super::cluster_figure::{
+    self, TagFinding, TagShowing, is_lesson_with_solution, solution_warning,
+};
 use super::error::unread;
 use super::pages::tag_mistakes::ClusterFile;
 use super::report::NotesReport;
@@ -21,9 +25,6 @@ const ROOT_FOLDERS: [&str; 3] = ["", "static", "public"];
 
 /// The most folders of an address that may be the site's own folder on its server.
 const SITE_DEPTH_MAX: usize = 8;
-
-pub(super) const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader could download. \
-    Publish a copy without those fields, or the exercise's link.";
 
 /// A page whose clusters may name files.
 pub(super) struct PageFiles<'a> {
@@ -36,26 +37,26 @@ pub(super) struct PageFiles<'a> {
 }
 
 impl PageFiles<'_> {
-    /// Warns if a file is not found, or has a fault. Returns its path if it is found. `name` is the page's name in the
-    /// report.
+    /// Reports a file's findings, or warns that it is not found. Returns its path if it is found. `name` is the page's
+    /// name in the report.
     pub(super) fn check(
         &self,
         file: &ClusterFile,
         name: &str,
         report: &mut NotesReport,
     ) -> Option<PathBuf> {
-        let found = self.find(&file.address);
-        let warning = match &found {
-            Some(path) => self.fault_of(path),
-            None => Some(format!(
-                "The file `{}` was not found among the notes, so it is not checked.",
-                echo(&file.address)
-            )),
-        };
-        if let Some(warning) = warning {
+        let Some(path) = self.find(&file.address) else {
+            let address = echo(&file.address);
+            let warning = format!(
+                "The file `{address}` was not found among the notes, so it is not checked."
+            );
             report.warn(name, Some(file.line), &warning);
+            return None;
+        };
+        for finding in self.findings_in(&path, file.showing) {
+            report.add(name, Some(file.line), &finding);
         }
-        found
+        Some(path)
     }
 
     /// Returns the path, from the root, of the file that an address probably names.
@@ -77,21 +78,43 @@ impl PageFiles<'_> {
         })
     }
 
-    /// Returns a warning if the element would refuse the file, or if the file gives a solution away.
-    pub(super) fn fault_of(&self, path: &Path) -> Option<String> {
+    /// Returns the findings of a file's figure, each with the file's name.
+    pub(super) fn findings_in(&self, path: &Path, showing: TagShowing) -> Vec<TagFinding> {
         let name = path.to_string_lossy().replace(char::is_control, " ");
-        match self.has_solution(path) {
-            Ok(has_solution) => has_solution.then(|| format!("{name} {HAS_SOLUTION}")),
-            Err(reason) => Some(format!("{name} can't be opened: {reason}")),
-        }
+        let check = || -> Result<_, String> {
+            let bytes = read_document(self.host, &self.root.join(path))?;
+            let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
+            let mut findings =
+                cluster_figure::check(&text, showing).map_err(|error| error.to_string())?;
+            for finding in &mut findings {
+                finding.message = format!("{name}: {}", finding.message);
+            }
+            findings.extend(solution_warning(&text, &name));
+            Ok(findings)
+        };
+        check().unwrap_or_else(|reason| {
+            vec![TagFinding::invalid(format!(
+                "{name} can't be opened: {reason}"
+            ))]
+        })
     }
 
-    /// Fails with the reason why the element would refuse the file.
-    fn has_solution(&self, path: &Path) -> Result<bool, String> {
-        let bytes = read_document(self.host, &self.root.join(path))?;
-        let text = raftarium_input::decode(&bytes).map_err(|error| error.to_string())?;
-        Document::read(&text).map_err(|error| error.to_string())?;
-        Ok(is_lesson_with_solution(&text))
+    /// Returns an address that holds a file itself. A file outside the notes gets none, because it may be private.
+    pub(super) fn as_data_address(&self, path: &Path) -> Option<String> {
+        let file = self.root.join(path);
+        let folder = self.host.canonical(file.parent()?).ok()?;
+        let notes = self.host.canonical(&self.root.join(self.notes)).ok()?;
+        // A linked folder within the notes is published with them.
+        let leads_down =
+            path.starts_with(self.notes) && path.components().all(|it| it != Component::ParentDir);
+        if !leads_down && !folder.starts_with(notes) {
+            return None;
+        }
+        let bytes = read_document(self.host, &file).ok()?;
+        Some(format!(
+            "data:application/json;base64,{}",
+            Base64::encode_string(&bytes)
+        ))
     }
 }
 
@@ -121,11 +144,6 @@ pub(super) fn reveals_solution(host: &dyn Host, path: &Path) -> bool {
     let fields = ["recording", "steps", "task", "goal", "solution"];
     let is_present = |field: &&str| text.contains(&format!("\"{field}\""));
     fields.into_iter().filter(is_present).count() > fields.len() / 2
-}
-
-/// True if a text is a lesson whose tasks have a `solution` or an `example`.
-pub(super) fn is_lesson_with_solution(text: &str) -> bool {
-    Lesson::read(text).is_ok_and(|lesson| lesson != lesson.without_solutions())
 }
 
 /// Lists the possible places of a file such as `/notes/a.json`, the likeliest first. The site's root may be any folder

@@ -30,6 +30,7 @@ use crate::story::Layout;
 use crate::translation::Language;
 
 const HUGO_MOVES_PAGES: &str = "Hugo moves this page away from its pictures. Add `--image-prefix /`, or wherever your site serves the folder of --out.";
+const RST_IS_NOT_READ: &str = "No .rst file is read. To check the figures in such files, run this command on the HTML that Sphinx builds.";
 
 /// Check or draw all stories and tables in course notes.
 #[derive(Args)]
@@ -128,6 +129,13 @@ fn check_notes(
     let mut copy = NotesCopy::default();
     for source in &sources.files {
         check_file(host, source, &sources, options, &mut report, &mut copy)?;
+    }
+    if let Some(first) = sources
+        .files
+        .iter()
+        .find(|file| file.is_restructured_text())
+    {
+        report.warn(&first.path.to_string_lossy(), None, RST_IS_NOT_READ);
     }
     print_findings(&report, options, out)?;
     if let Some(line) = left_out::summary(&sources) {

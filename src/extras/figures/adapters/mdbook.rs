@@ -134,7 +134,8 @@ impl<'a> Preprocessor<'a> {
         let file = self.source_folder.join(source_path);
         let page = markdown::read(chapter["content"].as_str()?.into());
         self.report.warn_of_fences(&file.to_string_lossy(), &page);
-        self.check_tags(&page, &file);
+        let with_files = self.check_tags(&page, &file);
+        let page = with_files.map_or(page, markdown::read);
 
         let mut current = Chapter {
             file: file.display().to_string(),
@@ -154,7 +155,9 @@ impl<'a> Preprocessor<'a> {
         }
     }
 
-    fn check_tags(&mut self, page: &NotesPage, file: &Path) {
+    /// Checks the tags. If they name files, returns the chapter's text with those files inside the tags. No address
+    /// could suit the chapter, its copies in `print.html` and `index.html`, `site-url` and `mdbook serve` at once.
+    fn check_tags(&mut self, page: &NotesPage, file: &Path) -> Option<String> {
         let mut name = file.display().to_string();
         // mdBook has already expanded each `{{#include}}`, which moves the lines.
         let written = self.host.read(&self.root.join(file)).unwrap_or_default();
@@ -169,9 +172,23 @@ impl<'a> Preprocessor<'a> {
             notes: self.source_folder,
             page: file,
         };
+        let mut text = String::new();
+        let mut copied_until = 0;
         for file in &tags.files {
-            files.check(file, &name, &mut self.report);
+            if let Some(path) = files.check(file, &name, &mut self.report)
+                && self.renders_html
+                && let Some(address) = files.as_data_address(&path)
+            {
+                text.extend([
+                    &page.text[copied_until..file.attribute.start],
+                    "src=\"",
+                    &address,
+                    "\"",
+                ]);
+                copied_until = file.attribute.end;
+            }
         }
+        (!text.is_empty()).then(|| text + &page.text[copied_until..])
     }
 
     /// Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible.

@@ -14,7 +14,7 @@
 //! | `sources`, `walk` | list and read the author's files |
 //! | `private`, `git_rules`, `left_out` | find and report the files that `--out` must not publish |
 //! | `pages` | finds the blocks in Markdown and HTML |
-//! | `cluster_files` | finds and checks the files that clusters name in `src` |
+//! | `cluster_files`, `cluster_figure` | find the files that clusters name in `src`, and check each cluster's figure |
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `out`, `copy`, `manifest`, `leftovers` | draw the images for `--out`, write the copy, and delete its withdrawn files |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
@@ -23,6 +23,7 @@
 //! | `host`, `error` | the access to files, and its errors |
 
 mod assets;
+mod cluster_figure;
 mod cluster_files;
 pub mod command;
 mod copy;
@@ -54,7 +55,7 @@ pub use host::{GitCall, GitOutput, Host, PathKind};
 pub enum Verdict {
     /// There are at most warnings and doubts.
     Passed,
-    /// A line of a story cannot happen, or a claim is false.
+    /// A line of a story cannot happen, a claim is false, or a cluster's figure has a mistake.
     Failed,
 }
 

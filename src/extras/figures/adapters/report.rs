@@ -8,14 +8,15 @@
 //! |---|---|---|
 //! | `Doubt` | doubt | a line may not mean what it says |
 //! | `Warning` | warning | the result may not be what the author expects |
-//! | `Failure` | error | a line of a story cannot happen, or a claim is false |
-//! | `Invalid` | error | the block cannot be read or drawn |
+//! | `Failure` | error | a line of a story cannot happen, a claim is false, or a cluster's figure has a mistake |
+//! | `Invalid` | error | the block cannot be read or drawn, or the cluster cannot run |
 
 use std::io::{self, Write};
 
 use raftarium_input::plain::{counted, echo};
 use serde::{Serialize, Serializer};
 
+use super::cluster_figure::TagFinding;
 use super::pages::page::{FoundBlock, NotesPage};
 use super::pages::tag_mistakes::CheckedTags;
 use super::{AdapterError, Verdict};
@@ -99,21 +100,26 @@ impl NotesReport {
         }
     }
 
-    /// Adds the warnings about unclosed tags and unknown scenarios.
+    /// Adds the findings about tags, such as an unclosed one or an unknown scenario.
     pub(super) fn record_tags(&mut self, file: &str, tags: &CheckedTags) {
         self.cluster_count += tags.cluster_count;
         for mistake in &tags.mistakes {
-            self.warn(file, Some(mistake.line), &mistake.message);
+            self.add(file, Some(mistake.line), &mistake.finding);
         }
     }
 
     /// Adds a warning that belongs to no block.
     pub(super) fn warn(&mut self, file: &str, line: Option<usize>, message: &str) {
+        self.add(file, line, &TagFinding::warning(message.into()));
+    }
+
+    /// Adds an error or a warning that belongs to no block.
+    pub(super) fn add(&mut self, file: &str, line: Option<usize>, finding: &TagFinding) {
         self.findings.push(PlacedFinding {
             file: file.into(),
             line,
-            severity: Severity::Warning,
-            message: message.into(),
+            severity: finding.severity,
+            message: finding.message.clone(),
             text: None,
         });
     }
@@ -158,7 +164,7 @@ impl NotesReport {
     pub(super) fn exit(&self) -> Result<Verdict, AdapterError> {
         for finding in &self.findings {
             if finding.severity == Severity::Invalid {
-                let reason = "a block cannot be read or drawn";
+                let reason = "a figure cannot be read or drawn";
                 return Err(AdapterError::option(&echo(&finding.file), reason));
             }
         }

@@ -45,6 +45,10 @@ pub(super) struct NotesFile {
 }
 
 impl NotesFile {
+    pub(super) fn is_restructured_text(&self) -> bool {
+        extension_of(&self.path).as_deref() == Some("rst")
+    }
+
     pub(super) fn tag_syntax(&self) -> TagSyntax {
         match extension_of(&self.path).as_deref() {
             Some("mdx" | "xhtml") => TagSyntax::SelfClosing,

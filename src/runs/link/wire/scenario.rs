@@ -69,7 +69,7 @@ impl Wire for Story {
     }
 }
 
-record!(StoryStep, "a part of a step of the story" { 1: say, 2: at_us, 3: on, 4: replica });
+record!(StoryStep, "a part of a step of the story" { 1: say, 2: at_us, 3: on, 4: replica, 5: client });
 
 choice!(StoryEvent as Number, "an event of the story" {
     0: ElectionStarted {},

@@ -73,6 +73,7 @@ usual! {
         at_us: None,
         on: None,
         replica: None,
+        client: None,
     };
     StoryEvent = Self::ElectionStarted;
     MessageKind = Self::RequestVote;

@@ -18,6 +18,7 @@ import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
 import { Fallback } from "./fallback.js";
+import { FigureCheck } from "./figure-check.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
@@ -105,6 +106,7 @@ export class ClusterView implements ReactiveController {
     keepFocusIn(host, () => controller.narrator.room !== undefined);
     host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
+    host.addController(new FigureCheck(controller, this.mistakes));
     host.addController(this);
     controller.observe({
       stateChanged: (before, after) => {

@@ -2,8 +2,10 @@
  * Tells an author of the mistakes in a tag. The messages stay in English, so that people can search for them.
  * `src/extras/figures/adapters/pages/cluster_attributes.rs` finds the same mistakes during a build.
  */
+import { misplacedField } from "../../../pkg/raftarium.js";
 import { CODES } from "../../base/languages/language-files.js";
 import { givenTranslations, matching } from "../../base/languages/translations.js";
+import { enterCore } from "../../base/wasm/load.js";
 import { posterUsIn } from "../../model/core/poster.js";
 import { SPEED_MAX, SPEED_MIN } from "../../model/core/speed.js";
 import { LAYOUTS } from "../../model/core/state.js";
@@ -28,6 +30,17 @@ export class Mistakes {
     const allowed = text && allowedInstead(name, text);
     if (allowed) {
       this.#warn(`${this.#asWritten(name, text)} is not valid. Allowed: ${allowed}.`);
+    }
+  }
+
+  /** Warns of each field of a scenario that is written as an attribute. The core must be loaded. */
+  checkFields(): void {
+    // The rest of a cut-off JSON may have any word.
+    for (const { name, value } of isCutOff(this.#host) ? [] : this.#host.attributes) {
+      const warning = enterCore(() => misplacedField(name, value));
+      if (warning) {
+        this.#warn(warning);
+      }
     }
   }
 

@@ -4,7 +4,7 @@ import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import type { Draft, Row } from "./draft.js";
+import type { Draft, Row, Unreached } from "./draft.js";
 import type { Caption } from "./moments.js";
 
 /** A title of this length is within the core's limit in any script. */
@@ -54,7 +54,7 @@ export const captionStyles = css`
 
 /** `changed` is called after each change to the draft. */
 export function captionFields(draft: Draft, changed: () => void) {
-  const { rows, setAside } = draft;
+  const { rows, setAside, unreached } = draft;
   const retitle = ({ target }: Event) => {
     draft.title = (target as HTMLInputElement).value;
     draft.isEdited = true;
@@ -66,7 +66,9 @@ export function captionFields(draft: Draft, changed: () => void) {
     </label>
     ${rows.map((row, index) => field(draft, row, index + 1, changed))}
     ${setAside.length > 0 ? html`<p class="aside">${words.set_aside}</p>` : nothing}
-    ${setAside.map((caption, index) => oldField(draft, caption, index + 1, changed))}`;
+    ${setAside.map((caption, index) => oldField(draft, caption, `old-${index + 1}`, changed))}
+    ${unreached.length > 0 ? html`<p class="aside">${words.unreached}</p>` : nothing}
+    ${unreached.map((caption) => oldField(draft, caption, `unreached-${caption.number}`, changed))}`;
 }
 
 function field(draft: Draft, row: Row, number: number, changed: () => void) {
@@ -89,16 +91,19 @@ function field(draft: Draft, row: Row, number: number, changed: () => void) {
   </div>`;
 }
 
-function oldField(draft: Draft, caption: Caption, number: number, changed: () => void) {
+function oldField(draft: Draft, caption: Caption | Unreached, id: string, changed: () => void) {
   const drop = () => {
     draft.drop(caption);
     changed();
   };
-  const id = `old-${number}`;
-  const time = seconds(caption.at_us);
+  const time = "at_us" in caption ? seconds(caption.at_us) : "";
+  const label =
+    "number" in caption
+      ? say(words.unreached_caption, { number: caption.number })
+      : say(words.old_caption, { time });
   return html`<div class="row">
     <span class="muted">${time}</span>
-    <textarea id=${id} dir="auto" readonly aria-label=${say(words.old_caption, { time })} .value=${caption.text}></textarea>
+    <textarea id=${id} dir="auto" readonly aria-label=${label} .value=${caption.text}></textarea>
     <button class="plain" aria-describedby=${id} @click=${drop}>${words.drop}</button>
   </div>`;
 }

@@ -26,6 +26,13 @@ export interface Row extends Caption {
   readonly suggestion?: string | undefined;
 }
 
+/** A given caption that has no moment. */
+export interface Unreached {
+  /** Its place among the given captions, from 1. */
+  readonly number: number;
+  readonly text: string;
+}
+
 export class Draft {
   title: string | undefined;
   /** True once the author has typed anything. */
@@ -33,6 +40,8 @@ export class Draft {
   /** The run and its shown moment, as the draft last saw them. */
   seen!: { readonly recording: Recording; readonly nowUs: number };
   readonly given: Given | undefined;
+  /** These captions are set aside from the start. */
+  unreached: readonly Unreached[];
   /** The given captions come first, in their order. */
   #entries: Entry[] = [];
   readonly #givenKeys: ReadonlySet<string>;
@@ -41,6 +50,9 @@ export class Draft {
   constructor(run: RunningWorld, given?: Given) {
     this.given = given;
     this.title = given?.title || undefined;
+    this.unreached =
+      given?.unreached?.map((text, index) => ({ number: given.steps.length + index + 1, text })) ??
+      [];
     this.follow(run);
     this.#entries = given ? this.#entriesOf(given) : [];
     this.#givenKeys = new Set(this.#entries.map(({ key }) => key));
@@ -120,7 +132,8 @@ export class Draft {
   }
 
   /** Forgets a caption that was set aside. */
-  drop(caption: Caption): void {
+  drop(caption: Caption | Unreached): void {
+    this.unreached = this.unreached.filter((other) => other !== caption);
     this.#entries = this.#entries.filter((entry) => entry !== caption);
   }
 

@@ -20,6 +20,8 @@ import { type GivenStep, USUAL_PANES } from "./moments.js";
 export interface Given {
   readonly title: string;
   readonly steps: readonly GivenStep[];
+  /** The texts of a scenario's captions that have no moment, because the run does not reach them. */
+  readonly unreached?: readonly string[];
   /** The actions of the run for which the captions were written. */
   readonly actions: readonly Intervention[];
   /** The author's lesson. A scenario's captions have none. */
@@ -75,11 +77,11 @@ export function givenByScenario(
   const changesUs = [...timesUs, ...run.scheduledUs, ...actions.map(({ at_us }) => at_us)];
   const steps = inCopy(asWritten, seed, (world) =>
     timesUs.map((endUs, index): GivenStep => {
-      const { say = "", on, replica } = story[index] ?? {};
+      const { say = "", on, replica, client } = story[index] ?? {};
       // A late first caption passes an opening that is not the figure's topic.
       const skip = index === 0 && endUs > 0 ? { from_us: endUs } : {};
       const step = { say: translated(say), ...skip };
-      const event = { ...(on && { on }), ...(replica && { replica }) };
+      const event = { ...(on && { on }), ...(replica && { replica }), ...(client && { client }) };
       if (isNarrated) {
         // Several events may share the microsecond. The time keeps the step in place if an earlier one is removed.
         return { step: { ...step, at_us: endUs, ...event, show: USUAL_PANES }, endUs };
@@ -94,7 +96,8 @@ export function givenByScenario(
       return { step, endUs, restUs: restAfter(world, endUs, limitUs) };
     }),
   );
-  return { title: translated(title), steps, actions, isNarrated };
+  const unreached = story.slice(steps.length).map(({ say }) => translated(say));
+  return { title: translated(title), steps, unreached, actions, isNarrated };
 }
 
 /**

@@ -29,7 +29,7 @@ export interface GivenStep {
 }
 
 /** The arrival for which a scenario's caption waits. Its step keeps it, because the picture then shows the message. */
-type Arrival = Pick<Step, "on" | "replica">;
+type Arrival = Pick<Step, "on" | "replica" | "client">;
 
 export interface Caption {
   /** Identifies the moment, also after the run has gone on. */

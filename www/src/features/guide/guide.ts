@@ -5,11 +5,14 @@
  * This file uses no element and no Lit.
  */
 import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
+import type { FigureFinding } from "../../../pkg/raftarium.js";
+import { worded } from "../../base/text/say.js";
 import { slowTimersText, withRemedy } from "../../base/text/situation.js";
 import type { Did } from "../../model/core/activity.js";
 import type { Controller } from "../../model/core/controller.js";
 import type { GuideListener } from "../../model/core/modules.js";
 import type { Frame } from "../../model/core/session.js";
+import { mistakesIn } from "../../model/core/world/findings.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Attempt, type Standing } from "./attempt.js";
 import { EXAM } from "./chapters/course.js";
@@ -20,7 +23,6 @@ import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
 import { HASTES, type Haste, Playback } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
-import { StepChecks } from "./step-checks.js";
 
 export type { Haste };
 
@@ -33,7 +35,8 @@ export class Guide implements GuideListener {
   readonly #controller: Controller;
   readonly #playback: Playback;
   readonly #attempt: Attempt;
-  #checks: StepChecks | undefined;
+  /** The mistakes of an author's lesson. The tests check the built-in lessons. */
+  #mistakes: readonly FigureFinding[] = [];
   /** True while the guide is shown. A hidden guide does not control playback. */
   #open = false;
   /** The step that the next lesson begins with, and that lesson's place among the lessons. */
@@ -122,7 +125,7 @@ export class Guide implements GuideListener {
     const lesson = lessonOf(run, source);
     const exercise = this.homework.begin(lesson);
     const isOwn = !this.#place && !this.#isBuiltIn(run);
-    this.#checks = isOwn ? new StepChecks(this.#playback, lesson) : undefined;
+    this.#mistakes = isOwn ? mistakesIn(this.#controller.state, run, true) : [];
     const place = this.#place;
     const topics = place && this.school.topicsAt(place);
     this.#controller.set({
@@ -270,7 +273,7 @@ export class Guide implements GuideListener {
       return;
     }
     const pace = playback.paceOfStep(at);
-    const mistake = this.#checks?.mistakeAt(at);
+    const mistake = this.#mistakeAt(at);
     this.#change({ ...FRESH, at, phase: "moving", wholeMs: pace.wholeMs, mistake });
     // In an exercise, jump straight to the start of a task, since a move made before it would not
     // count.
@@ -295,14 +298,18 @@ export class Guide implements GuideListener {
   /** Jumps to the moment of a step. That moment must already be known from a look-ahead. */
   #arrive(at: number): void {
     this.#attempt.stop();
-    this.#change({ ...FRESH, at, phase: "waiting" });
+    this.#change({ ...FRESH, at, phase: "waiting", mistake: this.#mistakeAt(at) });
     this.#playback.goTo(this.#playback.endUs(at));
     if (!this.#reopenAt(at)) {
-      if (this.#checks) {
-        this.#change({ mistake: this.#checks.mistakeAt(at) });
-      }
       this.#attempt.begin();
     }
+  }
+
+  #mistakeAt(at: number): string | undefined {
+    const mistake = this.#mistakes.find(
+      ({ from_step, to_step }) => from_step <= at && at < to_step,
+    );
+    return mistake && worded(mistake.text);
   }
 
   /**

@@ -2,7 +2,7 @@
  * Controls virtual time for the guide: plays a stretch at a pace, pauses, and records the moment of
  * each step.
  */
-import type { StoryMoment, Violation } from "../../../pkg/raftarium.js";
+import type { StoryMoment } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../model/core/controller.js";
 import type { Stretch } from "../../model/core/pace.js";
 import { goOn } from "../../model/core/world/copies.js";
@@ -21,8 +21,8 @@ const BETWEEN_ACTIONS_MS = 1500;
  */
 const CALM_MS = 6000;
 const HURRY_MS = 500;
-/** The search for a step's moment is abandoned after this much virtual time. */
-export const STEP_US_MAX = 60_000_000;
+/** The search for a step's moment is abandoned after this much virtual time, as in `src/runs/findings`. */
+const STEP_US_MAX = 60_000_000;
 /** The look-ahead runs this far beyond a step, so that playback can seek to the step's moment. */
 const BEYOND_US = 20_000;
 
@@ -30,8 +30,8 @@ export class Playback {
   haste: Haste = "normal";
   /** The world whose lesson is played. */
   run: RunningWorld | undefined;
-  /** The moment that the steps show which never come, and the violation if that has stopped the run. */
-  deadEnd: { readonly us: number; readonly violation: Violation | undefined } | undefined;
+  /** The moment that the steps show which never come. */
+  #deadEndUs: number | undefined;
   readonly #controller: Controller;
   /** The branch on which the lesson runs as it was written. */
   #branch = 0;
@@ -51,7 +51,7 @@ export class Playback {
   begin(run: RunningWorld): void {
     this.run = run;
     this.#moments = [];
-    this.deadEnd = undefined;
+    this.#deadEndUs = undefined;
     this.#kept = undefined;
     this.#branch = run.look((world) => world.branches().shown) ?? 0;
   }
@@ -125,7 +125,7 @@ export class Playback {
    * yet.
    */
   endUs(at: number): number {
-    return at < 0 ? 0 : (this.#moments[at]?.at_us ?? this.deadEnd?.us ?? 0);
+    return at < 0 ? 0 : (this.#moments[at]?.at_us ?? this.#deadEndUs ?? 0);
   }
 
   /** Returns the moment from which playback runs towards a step, after the step `previous` was shown. */
@@ -157,7 +157,7 @@ export class Playback {
       fromUs = world.nowUs;
       endUs = fromUs;
       // The same long search would fail again for each later step.
-      if (at >= this.knownSteps && fromUs === this.deadEnd?.us) {
+      if (at >= this.knownSteps && fromUs === this.#deadEndUs) {
         return;
       }
       while (
@@ -177,9 +177,8 @@ export class Playback {
       }
       this.#moments = world.story();
       if (step && !this.#moments[at]) {
-        const { violation } = world.view();
-        endUs = violation ? world.nowUs : fromUs;
-        this.deadEnd = { us: endUs, violation };
+        endUs = world.view().violation ? world.nowUs : fromUs;
+        this.#deadEndUs = endUs;
       }
       endUs = Math.max(fromUs, this.#moments[at]?.at_us ?? endUs);
       goOn(world, endUs + BEYOND_US);

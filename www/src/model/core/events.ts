@@ -14,10 +14,19 @@ export interface Failure {
   message: string;
   /**
    * The kind of failure. `core` means that the core failed or could not be loaded. `page` means
-   * that the page could not display the cluster, which is still intact. For the other codes, see
-   * `SimulationError`.
+   * that the page could not display the cluster, which is still intact. `mistake` means that a
+   * figure runs, but has a wrong caption or action. For the other codes, see `SimulationError`.
    */
-  code: "scenario" | "link" | "action" | "refused" | "stopped" | "argument" | "core" | "page";
+  code:
+    | "scenario"
+    | "link"
+    | "action"
+    | "refused"
+    | "stopped"
+    | "argument"
+    | "core"
+    | "page"
+    | "mistake";
   /** The field that is at fault, such as `actions[2].do.crash.replica`. */
   path?: string | undefined;
   /**

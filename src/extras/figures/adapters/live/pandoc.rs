@@ -28,7 +28,7 @@ pub(crate) fn finish_web_page(
     language: Language,
     report: &mut NotesReport,
 ) {
-    warn_of_mistakes(host, document, report);
+    check_tags(host, document, report);
     if address.is_empty() {
         warn_of_clusters(document, ADVICE, report);
         return;
@@ -72,14 +72,14 @@ fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
     waiting
 }
 
-fn warn_of_mistakes(host: &dyn Host, document: &Value, report: &mut NotesReport) {
+fn check_tags(host: &dyn Host, document: &Value, report: &mut NotesReport) {
     let html = raw_html_in(document);
     if !may_have_tag(&html) {
         return;
     }
     let tags = check_html(&html, TagSyntax::Html);
     for mistake in tags.mistakes {
-        report.warn(DOCUMENT, None, &mistake.message);
+        report.add(DOCUMENT, None, &mistake.finding);
     }
     // The document may be outside the working folder, so a file that is not found there gets no warning.
     let here = Path::new("");
@@ -90,8 +90,10 @@ fn warn_of_mistakes(host: &dyn Host, document: &Value, report: &mut NotesReport)
         page: here,
     };
     for file in tags.files {
-        if let Some(fault) = files.find(&file.address).and_then(|it| files.fault_of(&it)) {
-            report.warn(DOCUMENT, None, &fault);
+        if let Some(path) = files.find(&file.address) {
+            for finding in files.findings_in(&path, file.showing) {
+                report.add(DOCUMENT, None, &finding);
+            }
         }
     }
 }

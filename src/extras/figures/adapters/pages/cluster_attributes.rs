@@ -4,12 +4,12 @@
 use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
-use raftarium_runs::document::Document;
+use raftarium_runs::findings::misplaced_field;
 use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
 use super::html_tokens::StartTag;
 use super::tag_mistakes::TagSyntax;
-use crate::adapters::cluster_files::{HAS_SOLUTION, is_lesson_with_solution};
+use crate::adapters::cluster_figure::{self, TagFinding, TagShowing, solution_warning};
 use crate::story::typos::nearest;
 use crate::translation::Language;
 
@@ -22,25 +22,39 @@ const PARTS: &str = "ring, logs, stores, story, narration, form";
 const CUT_OFF: &str = "A quotation mark or an apostrophe has cut off the JSON in `scenario`. \
     Write scenario='…', and each apostrophe inside it as &#39;.";
 
-pub(super) fn warnings(tag: &StartTag, syntax: TagSyntax) -> Vec<String> {
-    let mut warnings = Vec::new();
+pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
+    let scenario = tag.attributes.get("scenario");
+    if scenario.is_some_and(|value| !is_placeholder(value, syntax) && is_cut_off(value, tag)) {
+        // The other attributes may be words of that JSON.
+        return vec![TagFinding::invalid(CUT_OFF.into())];
+    }
+    let mut findings = Vec::new();
     for (name, value) in &tag.attributes {
-        if is_placeholder(value, syntax) {
+        findings.extend(misplaced_field(name, value).map(TagFinding::warning));
+        // An empty value selects the default.
+        if value.is_empty() || is_placeholder(value, syntax) {
             continue;
         }
-        warnings.extend(match name.as_str() {
-            "scenario" if is_cut_off(value, tag) => Some(CUT_OFF.into()),
-            "scenario" => scenario_warning(value),
-            // An empty value selects the default.
-            _ if value.is_empty() => None,
-            "link" => link_warning(value),
-            _ => allowed_instead(name, value).map(|allowed| {
+        match name.as_str() {
+            "scenario" => findings.extend(scenario_findings(value, showing(tag))),
+            "link" => findings.extend(link_findings(value, showing(tag))),
+            _ => findings.extend(allowed_instead(name, value).map(|allowed| {
                 let value = echo(value);
-                format!("{name}=\"{value}\" is not valid. Allowed: {allowed}.")
-            }),
-        });
+                TagFinding::warning(format!(
+                    "{name}=\"{value}\" is not valid. Allowed: {allowed}."
+                ))
+            })),
+        }
     }
-    warnings
+    findings
+}
+
+pub(super) fn showing(tag: &StartTag) -> TagShowing {
+    let attribute = |name| tag.attributes.get(name);
+    TagShowing {
+        seed: attribute("seed").and_then(|seed| seed.trim().parse().ok()),
+        names_guide: attribute("parts").map(|parts| parts.to_lowercase().contains("guide")),
+    }
 }
 
 /// Returns the address in `src`, unless it is on another server, holds its data or is filled in by a generator.
@@ -119,16 +133,26 @@ fn is_time(value: &str) -> bool {
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn scenario_warning(value: &str) -> Option<String> {
+fn scenario_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
     if is_json(value) {
-        return match Document::read(value) {
-            Ok(_) => is_lesson_with_solution(value).then(|| format!("This tag {HAS_SOLUTION}")),
-            Err(error) => Some(format!("This scenario can't be run: {error}")),
-        };
+        let mut findings = cluster_figure::check(value, showing).unwrap_or_else(|error| {
+            vec![TagFinding::invalid(format!(
+                "This scenario can't be run: {error}"
+            ))]
+        });
+        findings.extend(solution_warning(value, "This tag"));
+        findings
+    } else if value.contains('#') || is_link(value) {
+        link_findings(value, showing)
+    } else {
+        name_error(value)
+            .map(TagFinding::invalid)
+            .into_iter()
+            .collect()
     }
-    if value.contains('#') || is_link(value) {
-        return link_warning(value);
-    }
+}
+
+fn name_error(value: &str) -> Option<String> {
     if Shipped::by_name(value).is_some() || is_lesson(value.trim()) {
         return None;
     }
@@ -151,17 +175,21 @@ fn is_link(value: &str) -> bool {
     is_link_of(RUN, value) || is_link_of(EXERCISE, value)
 }
 
-fn link_warning(value: &str) -> Option<String> {
+fn link_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
     // Only the page knows the parts and pages of the lessons.
     if fragment(value).starts_with("learn.") {
-        return None;
+        return Vec::new();
     }
-    let reason = if is_link(value) {
-        Document::read(value).err()?.fault
+    let checked = if is_link(value) {
+        cluster_figure::check(value, showing).map_err(|error| error.fault)
     } else {
-        "it has no `#run.`, `#exercise.` or `#learn.`".into()
+        Err("it has no `#run.`, `#exercise.` or `#learn.`".into())
     };
-    Some(format!("The link can't be opened: {reason}."))
+    checked.unwrap_or_else(|reason| {
+        vec![TagFinding::invalid(format!(
+            "The link can't be opened: {reason}."
+        ))]
+    })
 }
 
 /// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.

@@ -39,11 +39,17 @@ pub(crate) struct FenceInfo {
     pub(crate) warnings: Vec<String>,
     /// A sentence for each word that only pandoc's filter understands.
     pub(crate) warnings_without_pandoc: Vec<String>,
+    /// True if the block's text goes into the page as HTML: `{raw} html` in Sphinx, or `{=html}` in pandoc.
+    pub(crate) is_raw_html: bool,
 }
 
 impl FenceInfo {
     pub(crate) fn read(info: &str) -> Self {
-        Self::of_words(&words_of(info))
+        let words = words_of(info);
+        Self {
+            is_raw_html: info.starts_with('{') && (words == ["raw", "html"] || words == ["=html"]),
+            ..Self::of_words(&words)
+        }
     }
 
     /// Reads words such as `.raft-logs`, `#longest` and `width=300`.

@@ -24,9 +24,22 @@ pub(super) struct StartTag {
     pub(super) attributes: BTreeMap<String, String>,
     /// True for a tag such as `<svg />`.
     pub(super) is_self_closing: bool,
+    /// The offset of the attribute `src` in the page.
+    src_start: Option<usize>,
 }
 
 impl StartTag {
+    /// Returns the bytes of the attribute `src`, which must have a value. The tokenizer's own range assumes quotes.
+    pub(super) fn src_range(&self, html: &str) -> Option<Range<usize>> {
+        let start = self.src_start?;
+        let value = html[start..].split_once('=')?.1.trim_start();
+        let rest = match value.chars().next()? {
+            quote @ ('"' | '\'') => value[1..].split_once(quote)?.1,
+            _ => value.trim_start_matches(|sign: char| sign != '>' && !sign.is_ascii_whitespace()),
+        };
+        Some(start..html.len() - rest.len())
+    }
+
     pub(super) fn classes(&self) -> impl Iterator<Item = &str> {
         let classes = self.attributes.get("class").map_or("", String::as_str);
         classes.split_whitespace()
@@ -85,6 +98,10 @@ fn converted(token: Token<usize>) -> Option<HtmlToken> {
                 name: decoded(&tag.name),
                 attributes,
                 is_self_closing: tag.self_closing,
+                src_start: tag
+                    .attributes
+                    .get(b"src".as_slice())
+                    .map(|src| src.span.start),
             };
             (HtmlKind::Start(start), tag.span)
         }

@@ -15,7 +15,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use super::fences::{self, MarkdownEvent};
+use super::fences::{self, CodeBlock, MarkdownEvent};
 use super::page::{FoundBlock, LineIndex, NotesPage};
 use super::{dialects, front_matter, html};
 
@@ -31,14 +31,13 @@ pub(crate) fn read(text: String) -> NotesPage {
 
     let mut blocks = Vec::new();
     let mut warnings = Vec::new();
-    // `fences` finds the standard code blocks, and `dialects` those in places such as a `!!! note` box.
-    let mut code_blocks = fences::code_blocks(&text, &events, &index);
-    code_blocks.extend(dialects::code_blocks(&text, &events, &index));
+    let code_blocks = code_blocks(&text, &events, &index);
+    let raw_html = raw_html_among(&code_blocks);
     for code in code_blocks {
         warnings.extend(code.warnings());
         blocks.extend(code.into_story_or_table());
     }
-    blocks.extend(blocks_in_html(&text, &events, &index));
+    blocks.extend(blocks_in_html(&text, &events, &raw_html, &index));
     blocks.sort_by_key(|block| block.range.start);
     // A code block inside a tag is a part of that tag. `dedup_by` passes the later block first, and removes that one.
     blocks.dedup_by(|inner, outer| inner.range.start < outer.range.end);
@@ -55,9 +54,24 @@ pub(crate) fn read(text: String) -> NotesPage {
 /// Returns the page for a parser of HTML: it has the same lines, but only real tags begin with `<`.
 pub(super) fn as_html(text: &str) -> String {
     let events = parse(text, front_matter::body_start(text));
-    let mut page = with_only_real_tags(text, &events);
+    let raw_html = raw_html_among(&code_blocks(text, &events, &LineIndex::of(text)));
+    let mut page = with_only_real_tags(text, &events, &raw_html);
+    unquote_tags(&mut page, &events);
     unmask_broken_clusters(&mut page, text, &events);
     String::from_utf8_lossy(&page).into_owned()
+}
+
+/// `fences` finds the standard code blocks, and `dialects` those in places such as a `!!! note` box.
+fn code_blocks(text: &str, events: &[MarkdownEvent], index: &LineIndex) -> Vec<CodeBlock> {
+    let mut blocks = fences::code_blocks(text, events, index);
+    blocks.extend(dialects::code_blocks(text, events, index));
+    blocks
+}
+
+/// Returns the bytes of the code blocks that a generator passes on as HTML.
+fn raw_html_among(blocks: &[CodeBlock]) -> Vec<Range<usize>> {
+    let raw = blocks.iter().filter(|block| block.info.is_raw_html);
+    raw.map(|block| block.range.clone()).collect()
 }
 
 /// Restores each `<raft-cluster scenario=…` that Markdown reads as prose, as it does after a stray apostrophe.
@@ -98,13 +112,19 @@ pub(super) fn parse(text: &str, body_start: usize) -> Vec<MarkdownEvent<'_>> {
 }
 
 /// Reads the whole page as HTML, because one tag may span several of Markdown's paragraphs.
-fn blocks_in_html(text: &str, events: &[MarkdownEvent], index: &LineIndex) -> Vec<FoundBlock> {
-    let mut page = with_only_real_tags(text, events);
+fn blocks_in_html(
+    text: &str,
+    events: &[MarkdownEvent],
+    raw_html: &[Range<usize>],
+    index: &LineIndex,
+) -> Vec<FoundBlock> {
+    let mut page = with_only_real_tags(text, events, raw_html);
     unquote_tags(&mut page, events);
     let mut blocks = html::blocks_in(&page, index);
     for block in &mut blocks {
         block.text = block.text.replace(char::from(MASKED_BRACKET), "<");
-        block.takes_markdown = is_outside_html(block.range.start, events);
+        let is_raw = raw_html.iter().any(|raw| raw.contains(&block.range.start));
+        block.takes_markdown = !is_raw && is_outside_html(block.range.start, events);
     }
     blocks
 }
@@ -117,19 +137,21 @@ fn is_outside_html(tag_start: usize, events: &[MarkdownEvent]) -> bool {
 }
 
 /// Masks each `<` that Markdown does not read as HTML, such as that of a tag in an example.
-fn with_only_real_tags(text: &str, events: &[MarkdownEvent]) -> Vec<u8> {
+fn with_only_real_tags(text: &str, events: &[MarkdownEvent], raw_html: &[Range<usize>]) -> Vec<u8> {
     // Mask them all, and then restore the parts that are HTML.
     let mask = |byte| if byte == b'<' { MASKED_BRACKET } else { byte };
     let mut page: Vec<u8> = text.bytes().map(mask).collect();
-    for MarkdownEvent { event, range } in events {
-        if matches!(event, Event::Html(_) | Event::InlineHtml(_)) {
-            page[range.clone()].copy_from_slice(&text.as_bytes()[range.clone()]);
-        }
+    let html = events
+        .iter()
+        .filter(|it| matches!(it.event, Event::Html(_) | Event::InlineHtml(_)));
+    for range in html.map(|it| &it.range).chain(raw_html) {
+        page[range.clone()].copy_from_slice(&text.as_bytes()[range.clone()]);
     }
     page
 }
 
-/// Blanks the `>` of a quotation around one of our tags, because a story would read each such line as a caption.
+/// Blanks the `>` of a quotation around one of our tags, because it would end a start tag of several lines, and a story
+/// would read each such line as a caption.
 fn unquote_tags(page: &mut [u8], events: &[MarkdownEvent]) {
     let mut unquoted_until = 0;
     for QuotedTag { range, depth } in quoted_tags(events) {

@@ -1,10 +1,13 @@
-//! Finds the mistakes in our tags that a reader would otherwise be the first to see: a missing end tag, and an
-//! invalid attribute.
+//! Finds the mistakes in our tags that a reader would otherwise be the first to see: a missing end tag, an
+//! invalid attribute, and a wrong figure.
+
+use std::ops::Range;
 
 use super::cluster_attributes;
 use super::html_tokens::{HtmlKind, StartTag, tokens};
 use super::page::{LineIndex, NotesPage};
 use super::tags::{CLUSTER, NAMES, html_of, may_have_tag};
+use crate::adapters::cluster_figure::{TagFinding, TagShowing};
 
 /// The language in which a page's tags are read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,11 +31,14 @@ pub(crate) struct CheckedTags {
 pub(crate) struct ClusterFile {
     pub(crate) line: usize,
     pub(crate) address: String,
+    /// The bytes of the whole attribute in the page.
+    pub(crate) attribute: Range<usize>,
+    pub(crate) showing: TagShowing,
 }
 
 pub(crate) struct TagMistake {
     pub(crate) line: usize,
-    pub(crate) message: String,
+    pub(crate) finding: TagFinding,
 }
 
 pub(crate) fn check_page(page: &NotesPage, syntax: TagSyntax) -> CheckedTags {
@@ -65,18 +71,24 @@ pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
             && let Some(position) = position_of(&tag.name)
         {
             let line = index.line_at(token.range.start);
-            let mistake = |message| TagMistake { line, message };
+            let mistake = |finding| TagMistake { line, finding };
             if tag.name == CLUSTER {
                 checked.cluster_count += 1;
-                let warnings = cluster_attributes::warnings(tag, syntax);
-                checked.mistakes.extend(warnings.into_iter().map(mistake));
-                if let Some(address) = cluster_attributes::file_address(tag, syntax) {
-                    let address = address.into();
-                    checked.files.push(ClusterFile { line, address });
+                let findings = cluster_attributes::findings(tag, syntax);
+                checked.mistakes.extend(findings.into_iter().map(mistake));
+                if let Some(address) = cluster_attributes::file_address(tag, syntax)
+                    && let Some(attribute) = tag.src_range(html)
+                {
+                    checked.files.push(ClusterFile {
+                        line,
+                        address: address.into(),
+                        attribute,
+                        showing: cluster_attributes::showing(tag),
+                    });
                 }
             }
             if !tag.is_self_closing || syntax == TagSyntax::Html {
-                unclosed[position].push(mistake(unclosed_warning(tag)));
+                unclosed[position].push(mistake(TagFinding::warning(unclosed_warning(tag))));
             }
         }
     }

@@ -1,0 +1,144 @@
+//! Plays an author's scenario or lesson, and lists its mistakes. The guide, `<raft-cluster>` and `raftarium notes` all
+//! use this check, so they agree.
+//!
+//! ```
+//! use raftarium_runs::findings::{Showing, check};
+//!
+//! let figure = r#"{ "seed": 1, "story": [{ "on": "log_truncated", "say": "R1 deletes an entry." }] }"#;
+//! assert!(check(figure, Showing::default())?[0].is_mistake);
+//! # Ok::<(), raftarium_sim::scenario::ScenarioError>(())
+//! ```
+
+mod rehearsal;
+
+use std::ops::Range;
+
+use raftarium_input::plain::echo;
+use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sim::Recording;
+use raftarium_sim::scenario::{Scenario, ScenarioError, demonstrations, from_json, shipped};
+use serde::de::IgnoredAny;
+
+use self::rehearsal::Rehearsal;
+use crate::document::Document;
+use crate::lesson::{Lesson, Step};
+
+include!(concat!(env!("OUT_DIR"), "/findings.rs"));
+
+/// The way in which a figure is shown.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Showing {
+    /// The seed that the page or the tag has chosen.
+    pub seed: Option<u64>,
+    /// True for the guide, which plays only a limited time towards each step.
+    pub is_guided: bool,
+}
+
+/// A mistake or a warning.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// False for a warning, which the author may have intended, or which another seed may not cause.
+    pub is_mistake: bool,
+    /// The steps that it spoils, counted from 0.
+    pub steps: Range<usize>,
+    /// The message for the author.
+    pub text: Text,
+}
+
+/// Returns the findings for a document. It has none if it is shown with another seed than its own, because its captions
+/// were not written for that run.
+///
+/// # Errors
+/// If the document cannot be read or replayed.
+pub fn check(text: &str, showing: Showing) -> Result<Vec<Finding>, ScenarioError> {
+    let Some(figure) = Figure::read(text, showing)? else {
+        return Ok(Vec::new());
+    };
+    let seed = figure.recording.seed;
+    if showing.seed.is_some_and(|shown| shown != seed) {
+        return Ok(Vec::new());
+    }
+    let mut findings = Rehearsal::check(figure.recording, &figure.steps, showing.is_guided)?;
+    if !figure.has_seed {
+        for finding in &mut findings {
+            finding.is_mistake = false;
+            let sentences = [finding.text.clone(), sentence!(without_seed, seed)];
+            finding.text = Text::List(Join::Sentences, sentences.into());
+        }
+    }
+    Ok(findings)
+}
+
+/// Returns a warning if an attribute of `<raft-cluster>` is really a field of the scenario. It stays in English, like
+/// the other warnings about attributes.
+pub fn misplaced_field(attribute: &str, value: &str) -> Option<String> {
+    let field = attribute.replace('-', "_");
+    // `seed` is our attribute too, and `title` is one of HTML.
+    if !Scenario::FIELDS.contains(&field.as_str()) || matches!(attribute, "seed" | "title") {
+        return None;
+    }
+    let json = if value.is_empty() {
+        "true".into()
+    } else if from_json::<IgnoredAny>(value).is_ok() {
+        echo(value)
+    } else {
+        format!("\"{}\"", echo(value).replace('"', "\\\""))
+    };
+    let json = json.replace('\'', "&#39;");
+    Some(format!(
+        "The attribute `{attribute}` is ignored. It belongs in the scenario's JSON, as in scenario='{{\"{field}\": {json}}}'."
+    ))
+}
+
+/// A run as its author wrote it.
+struct Figure {
+    recording: Recording,
+    /// The steps of a lesson. A scenario has only its narration.
+    steps: Vec<Step>,
+    /// False if each reader gets another seed.
+    has_seed: bool,
+}
+
+impl Figure {
+    /// Returns `None` for a document whose captions and actions no author has written for this run.
+    fn read(text: &str, showing: Showing) -> Result<Option<Self>, ScenarioError> {
+        let document = Document::read(text)?;
+        if let Ok(lesson) = Lesson::read(text) {
+            return Ok(Some(Self {
+                recording: lesson.recording(),
+                has_seed: !lesson.own_seed,
+                steps: lesson.steps,
+            }));
+        }
+        let (recording, has_seed) = match document {
+            Document::Scenario(scenario) => {
+                let own = scenario.seed;
+                let seed = own.or(showing.seed).unwrap_or(1);
+                (Recording::new(*scenario, seed, Vec::new()), own.is_some())
+            }
+            Document::Recording(recording) if is_as_written(&recording) => (*recording, true),
+            // A link does not say whether its actions are the author's or a reader's.
+            Document::Link(link)
+                if link.recording.is_untouched() && is_as_written(&link.recording) =>
+            {
+                (link.recording, true)
+            }
+            _ => return Ok(None),
+        };
+        Ok(Some(Self {
+            recording,
+            steps: Vec::new(),
+            has_seed,
+        }))
+    }
+}
+
+/// False for a saved run of a built-in scenario, and for one with another seed than its scenario's. A run with actions
+/// is an author's only if it has captions.
+fn is_as_written(recording: &Recording) -> bool {
+    let scenario = &recording.scenario;
+    let mut built_in = shipped().iter().chain(demonstrations());
+    !built_in.any(|it| it.title == scenario.title)
+        && scenario.seed.is_none_or(|seed| seed == recording.seed)
+        && (recording.is_untouched() || !scenario.story.steps().is_empty())
+}
