@@ -17,6 +17,7 @@ import { isLesson } from "../../model/core/world/is-lesson.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
+import { FigureCheck } from "./figure-check.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
@@ -102,6 +103,7 @@ export class ClusterView implements ReactiveController {
     keepFocusIn(host, () => controller.narrator.room !== undefined);
     host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
+    host.addController(new FigureCheck(controller, this.mistakes));
     host.addController(this);
     controller.observe({
       stateChanged: (before, after) => {
