@@ -4,7 +4,7 @@ use raftarium_raft::kv::ClientId;
 use raftarium_raft::{ReplicaId, TransferDecision};
 use raftarium_sentence::{Text, ToText, sentence};
 use raftarium_sim::lease::BrokenLease;
-use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::notice::{AttemptEnd, TraceEvent};
 use raftarium_sim::view::MembershipView;
 use raftarium_sim::violation::Violation;
 
@@ -13,7 +13,7 @@ use super::{decisions, interventions};
 
 include!(concat!(env!("OUT_DIR"), "/notices.rs"));
 
-/// Returns a sentence that describes an event, or `None` for routine events (commits and lost messages).
+/// Returns a sentence that describes an event, or `None` for routine events (commits, lost messages and redirects).
 pub fn event(what: &TraceEvent) -> Option<String> {
     let text = match what {
         TraceEvent::ElectionStarted { replica, term } => sentence!(election_started, replica, term),
@@ -120,6 +120,12 @@ fn ended(what: &TraceEvent) -> Option<Text> {
             answer = answered(answer),
             time = seconds(*took_us)
         ),
+        // The command line prints each redirect when it arrives.
+        TraceEvent::GaveUp {
+            attempts: 1,
+            cause: AttemptEnd::Redirect { .. },
+            ..
+        } => return None,
         TraceEvent::GaveUp {
             client,
             operation,

@@ -6,6 +6,7 @@ use raftarium_raft::Decision;
 use raftarium_sim::causality::{
     Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
 };
+use raftarium_sim::notice::AttemptEnd;
 use raftarium_sim::view::LinkView;
 use raftarium_sim::{TraceProgress, Tracing};
 use serde::Serialize;
@@ -50,6 +51,7 @@ pub enum HappeningField {
     /// - `Became` and `TimedOut`: 0 for follower, 1 for pre-candidate, 2 for candidate and 3 for leader.
     /// - `Decided`: 1 if a rule was broken.
     /// - `Wrote`: 1 if the term or the vote was written.
+    /// - `GaveUp`: 1 if a redirect ended the only attempt.
     Detail = 10,
     /// Not a field: how many numbers a happening takes.
     Stride = 11,
@@ -351,6 +353,12 @@ fn summary(what: &What) -> Summary {
         What::ReadServed { index, .. } => new(HappeningKind::ReadServed, 0, index.0, 0),
         What::Asked { sequence, .. } => new(HappeningKind::Asked, 0, *sequence, 0),
         What::Told { sequence, .. } => new(HappeningKind::Told, 0, *sequence, 0),
+        What::GaveUp {
+            sequence,
+            attempts: 1,
+            cause: AttemptEnd::Redirect { .. },
+            ..
+        } => new(HappeningKind::GaveUp, 0, *sequence, 1),
         What::GaveUp { sequence, .. } => new(HappeningKind::GaveUp, 0, *sequence, 0),
         What::SessionRenewed { session } => {
             new(HappeningKind::SessionRenewed, 0, u64::from(*session), 0)

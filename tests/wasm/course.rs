@@ -51,8 +51,12 @@ fn the_table_is_the_command_lines() {
 
     // A run that is watched sends as many messages as the table says.
     let row = JsValue::from(table.rows().expect("plain data").remove(0));
-    let recording = table.recording(0.0).expect("there is a row");
-    let recording = JsValue::from(recording.expect("it was run"));
+    let run = table.watch(0.0).expect("there is a row");
+    let graded = run
+        .expect("it was run")
+        .advance(60_000.0)
+        .expect("a good number");
+    let recording = field(&graded.expect("the run is shorter").into(), "recording");
     let mut simulation = Simulation::new(&recording, None, None).expect("it can be followed");
     drive(&mut simulation, 37_000_000.0);
     let view = JsValue::from(simulation.view().expect("plain data"));

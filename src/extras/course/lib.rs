@@ -5,7 +5,7 @@
 //! and the criteria for a good result. A [`Run`] applies the file to a [`World`](raftarium_sim::World) and
 //! produces an [`Outcome`]. [`Settings`] holds everything that a test file leaves open. A [`Table`] runs many
 //! files, each with one [`Choice`] or several, and reports each file's result. The page and the command line
-//! show the same table.
+//! show the same table. A [`Grading`] prepares one run for watching, with its totals at each moment.
 //!
 //! ```
 //! use raftarium_course::Run;
@@ -63,6 +63,7 @@
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
 pub mod formats;
+mod graded;
 mod outcome;
 #[cfg(not(target_family = "wasm"))]
 pub mod processes;
@@ -71,8 +72,11 @@ mod run;
 mod table;
 #[cfg(test)]
 mod tests;
+mod transcript;
 
+pub use graded::{GradedRun, Grading, Limit, Totals, TotalsFrom};
 pub use outcome::{Figure, Grade, Outcome, Tally, Tier};
 pub use row::{Cell, Next, Row, Standing};
 pub use run::Run;
 pub use table::{FILES_MAX, FileRuns, Progress, SEEDS_MAX, Table};
+pub use transcript::{ClientMessage, MessageType};

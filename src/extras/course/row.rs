@@ -27,7 +27,7 @@ pub struct Row {
     /// more gets lacked a key than the file allows are counted. The course's simulator fails such runs,
     /// although the replicas are not to blame.
     pub unlucky: u64,
-    /// The seed of the run whose recording is kept for the user to watch: the first run that failed, or else
+    /// The seed of the run that the user can watch: the first run that failed, or else
     /// the first run.
     pub watch_seed: Option<u64>,
 }
@@ -88,17 +88,11 @@ impl Row {
 
 impl Cell {
     pub(super) fn new(grade: &Grade) -> Self {
-        let (unit, thousandths) = match grade.figure {
-            Figure::MedianLatency => ("ms", true),
-            _ => ("", false),
+        let unit = match grade.figure {
+            Figure::MedianLatency => "ms",
+            _ => "",
         };
-        let shown = |millionths: u64| {
-            if thousandths {
-                format!("{}.{:03}", millionths / 1_000, millionths % 1_000)
-            } else {
-                Decimal::of_millionths(millionths).to_string()
-            }
-        };
+        let shown = |millionths| figure_text(grade.figure, millionths);
         let value = grade.value.map(|value| value.millionths);
         // A threshold of zero can't be reached.
         let next = grade.next_below.filter(|next| next.millionths > 0);
@@ -113,6 +107,14 @@ impl Cell {
                 above: value.map(|value| shown(value - next.millionths)),
             }),
         }
+    }
+}
+
+/// Formats a figure's value without its unit. A latency is given in seconds, and shown in milliseconds.
+pub(super) fn figure_text(figure: Figure, millionths: u64) -> String {
+    match figure {
+        Figure::MedianLatency => format!("{}.{:03}", millionths / 1_000, millionths % 1_000),
+        _ => Decimal::of_millionths(millionths).to_string(),
     }
 }
 

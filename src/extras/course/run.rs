@@ -11,12 +11,14 @@ use raftarium_runs::test_file::{
     majority, plan,
 };
 use raftarium_sim::action::{Action, Target};
-use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::notice::{AttemptEnd, TraceEvent};
 use raftarium_sim::scenario::{ScenarioError, Workload};
 use raftarium_sim::view::Endpoint;
-use raftarium_sim::{Recorder, Recording, Refused, World};
+use raftarium_sim::{Moment, Recorder, Recording, Refused, World};
 
+use super::graded::Totals;
 use super::outcome::{Fault, Outcome, Tally};
+use super::transcript::{Attempt, Reply, Transcript};
 
 /// The first of the world's clients that send the test file's requests. Client 1 is the user of the page.
 const FIRST: u16 = 2;
@@ -39,8 +41,11 @@ pub struct Run {
     living: Vec<ReplicaId>,
     senders: Senders,
     tally: Tally,
+    /// The latency of each attempt that has ended, in ascending order.
     latencies_us: Vec<u64>,
     history: History,
+    /// The clients' messages, which are kept only for a run that will be watched.
+    pub(super) transcript: Option<Transcript>,
     over: bool,
 }
 
@@ -56,9 +61,8 @@ struct Request {
 /// One attempt to send a request, with its own id, that has not been answered yet.
 #[derive(Clone, Debug)]
 struct Sent {
-    id: u64,
+    attempt: Attempt,
     request: Request,
-    to: ReplicaId,
     at_us: u64,
 }
 
@@ -106,6 +110,7 @@ impl Run {
             tally: Tally::default(),
             latencies_us: Vec::new(),
             history: History::new(Value::Null),
+            transcript: None,
             over: false,
             world: Recorder::new(World::new(scenario, seed)),
             file,
@@ -129,6 +134,43 @@ impl Run {
         (self.world.now_us(), self.file.length_us())
     }
 
+    pub(super) fn now(&self) -> Moment {
+        Moment::of(&self.world)
+    }
+
+    /// Returns the totals while the run is under way. A request that is still waiting is no failure yet.
+    pub(super) fn totals(&self) -> Totals {
+        let waiting = u32::try_from(self.senders.busy.len()).expect("the senders are few");
+        let mut duplicates = self.extra_answers();
+        if duplicates > 0 {
+            // A client that pauses after a reply has not ended its attempt yet.
+            let clients = self.world.view().clients;
+            let requests = clients.iter().filter_map(|it| it.current.as_ref());
+            let pausing = requests.filter(|it| it.asked.is_none()).count();
+            duplicates = duplicates.saturating_sub(pausing as u64);
+        }
+        Totals {
+            total_msgs: self.world.counters().replica_messages,
+            failures: self.tally.failures() - waiting,
+            duplicates,
+            median_latency_us: self.median_latency_us(),
+            redirects: self.tally.redirects,
+        }
+    }
+
+    /// Returns the upper of two middle values, as the course's simulator does.
+    fn median_latency_us(&self) -> Option<u64> {
+        self.latencies_us.get(self.latencies_us.len() / 2).copied()
+    }
+
+    /// Counts the answers that have reached clients, beyond one for each attempt that has ended.
+    fn extra_answers(&self) -> u64 {
+        let on_their_way = self.world.messages();
+        let on_their_way = on_their_way.filter(|it| matches!(it.to, Endpoint::Client(_)));
+        (self.world.counters().client_messages - self.senders.sent)
+            .saturating_sub(self.latencies_us.len() as u64 + on_their_way.count() as u64)
+    }
+
     /// Returns a recording of the run so far.
     pub fn recording(&self) -> Recording {
         self.world.recording()
@@ -144,16 +186,9 @@ impl Run {
         let early = self.clients.early();
         tally.gets_before_any_put = early.before_any_put;
         tally.gets_while_puts_waited = early.while_puts_waited;
-        let mut latencies_us = self.latencies_us.clone();
-        latencies_us.sort_unstable();
-        // The median is the upper of two middle values, as in the course's simulator.
-        tally.median_latency_us = latencies_us.get(latencies_us.len() / 2).copied();
-        tally.latency_us_max = latencies_us.last().copied().unwrap_or(0);
-        // Duplicates are the answers to clients beyond one per attempt.
-        let on_their_way = self.world.messages();
-        let on_their_way = on_their_way.filter(|it| matches!(it.to, Endpoint::Client(_)));
-        tally.duplicates = (counters.client_messages - self.senders.sent)
-            .saturating_sub(latencies_us.len() as u64 + on_their_way.count() as u64);
+        tally.median_latency_us = self.median_latency_us();
+        tally.latency_us_max = self.latencies_us.last().copied().unwrap_or(0);
+        tally.duplicates = self.extra_answers();
         let mut faults = tally.faults(&self.file, self.gets_drawn);
         if let Some(violation) = self.world.violation() {
             faults.push(Fault::Broken(violation.clone()));
@@ -242,18 +277,28 @@ impl Run {
         self.history
             .invoke(id, key, call)
             .expect("every sending has a number of its own");
-        let sent = Sent {
-            id,
-            request,
-            to,
-            at_us: self.world.now_us(),
-        };
-        self.senders.busy.insert(sender, sent);
         self.act(Action::Mislead {
             client: sender,
             replica: to.into(),
         });
         self.act(Action::request(Some(sender), operation, None));
+        let attempt = Attempt {
+            id,
+            client: request.client,
+            replica: to,
+            sender,
+            sequence: self.world.last_sequence(sender).unwrap_or_default(),
+        };
+        if let Some(transcript) = &mut self.transcript {
+            let leader = self.clients.leader(request.client);
+            transcript.request(self.world.events(), &attempt, leader, &request.operation);
+        }
+        let sent = Sent {
+            attempt,
+            request,
+            at_us: self.world.now_us(),
+        };
+        self.senders.busy.insert(sender, sent);
     }
 
     /// Takes a free client of the world to send a request for the test file's client `client`. Prefers one
@@ -284,7 +329,7 @@ impl Run {
         for notice in self.world.take_notices() {
             match notice.what {
                 TraceEvent::Answered { client, answer, .. } => self.answered(client, &answer),
-                TraceEvent::GaveUp { client, .. } => self.redirected(client),
+                TraceEvent::GaveUp { client, cause, .. } => self.redirected(client, cause),
                 _ => {}
             }
         }
@@ -297,8 +342,15 @@ impl Run {
         let (client, request) = (sent.request.client, &sent.request);
         // In the course, every message names the replica that its sender believes to be the leader.
         let view = self.world.view();
-        let from = view.replicas.iter().find(|it| it.id == sent.to);
-        self.clients.hear(client, from.and_then(|it| it.leader));
+        let from = view
+            .replicas
+            .iter()
+            .find(|it| it.id == sent.attempt.replica);
+        self.hear_reply(
+            &sent.attempt,
+            from.and_then(|it| it.leader),
+            Reply::of(answer),
+        );
         match (&request.operation, answer) {
             (Operation::Put { key, value }, Answer::Written) => {
                 self.tally.puts_answered += 1;
@@ -319,7 +371,7 @@ impl Run {
     }
 
     /// Resends a request that was redirected, because the world's client does not retry.
-    fn redirected(&mut self, sender: ClientId) {
+    fn redirected(&mut self, sender: ClientId, cause: AttemptEnd) {
         let view = self.world.view();
         let client = view.clients.iter().find(|it| it.id == sender);
         let leader = client.and_then(|it| it.believed_leader);
@@ -328,17 +380,31 @@ impl Run {
             return;
         };
         self.tally.redirects += 1;
-        self.clients.hear(sent.request.client, leader);
+        let reply = match cause {
+            AttemptEnd::Redirect { .. } => Reply::Redirect,
+            AttemptEnd::Busy { .. } | AttemptEnd::NoReply {} => Reply::Fail,
+        };
+        self.hear_reply(&sent.attempt, leader, reply);
         self.send(sent.request);
+    }
+
+    /// Lets a client learn the leader that a reply names.
+    fn hear_reply(&mut self, attempt: &Attempt, leader: Option<ReplicaId>, reply: Reply<'_>) {
+        self.clients.hear(attempt.client, leader);
+        if let Some(transcript) = &mut self.transcript {
+            transcript.reply(self.world.events(), attempt, leader, reply);
+        }
     }
 
     /// Ends an attempt: frees its sender, and records its latency and its outcome.
     fn ended(&mut self, sender: ClientId, how: Completion) -> Option<Sent> {
         let sent = self.senders.busy.remove(&sender)?;
         self.senders.free.insert(sender);
-        self.latencies_us.push(self.world.now_us() - sent.at_us);
+        let latency_us = self.world.now_us() - sent.at_us;
+        let place = self.latencies_us.partition_point(|&us| us <= latency_us);
+        self.latencies_us.insert(place, latency_us);
         // The history rejects an answer of the wrong kind, so the operation stays unanswered there.
-        let _ = self.history.end(sent.id, how);
+        let _ = self.history.end(sent.attempt.id, how);
         Some(sent)
     }
 

@@ -5,10 +5,10 @@ use std::ops::Range;
 
 use raftarium_input::plain::counted;
 use raftarium_runs::test_file::{Choice, TestFile};
-use raftarium_sim::Recording;
 use raftarium_sim::scenario::ScenarioError;
 use serde::Serialize;
 
+use super::graded::Grading;
 use super::outcome::{Fault, Grade, Outcome, median_of};
 use super::row::{Cell, Row, Standing};
 use super::run::Run;
@@ -52,8 +52,6 @@ pub struct FileRuns {
     pub outcomes: Vec<Outcome>,
     /// The number of runs planned.
     pub runs: u64,
-    /// The recording of the first run that failed, or else of the first run.
-    recording: Option<Recording>,
     /// False if the file's text could not be had, for example because the file is missing.
     is_readable: bool,
 }
@@ -149,7 +147,6 @@ impl Table {
                 runs,
                 file: file.clone(),
                 outcomes: Vec::new(),
-                recording: None,
                 is_readable: true,
             });
         }
@@ -170,7 +167,7 @@ impl Table {
             None => self.running.insert(self.lines[line].begin(first_seed)?),
         };
         if !run.advance(events_max) {
-            self.lines[line].end(run);
+            self.lines[line].outcomes.push(run.outcome());
             self.running = None;
         }
         Ok(self.due().is_some())
@@ -208,11 +205,23 @@ impl Table {
 }
 
 impl FileRuns {
+    /// Returns a file that is to be run once.
+    pub(super) fn once(name: &str, file: TestFile, choice: Choice) -> Self {
+        Self {
+            name: name.to_owned(),
+            choice,
+            file: Ok(file),
+            outcomes: Vec::new(),
+            runs: 1,
+            is_readable: true,
+        }
+    }
+
     fn is_over(&self) -> bool {
         self.outcomes.len() as u64 >= self.runs
     }
 
-    fn begin(&self, first_seed: Option<u64>) -> Result<Run, ScenarioError> {
+    pub(super) fn begin(&self, first_seed: Option<u64>) -> Result<Run, ScenarioError> {
         let file = self.file.as_ref().expect("no other is run");
         let seed = match first_seed {
             Some(first) => first + self.outcomes.len() as u64,
@@ -222,15 +231,6 @@ impl FileRuns {
         let spare = self.name.len().saturating_sub(TITLE_BYTES_MAX);
         let title = &self.name[self.name.ceil_char_boundary(spare)..];
         Run::new(file.clone(), &self.choice.settings()?, seed, title)
-    }
-
-    fn end(&mut self, run: &Run) {
-        let outcome = run.outcome();
-        let is_first_to_fail = !outcome.passed() && self.outcomes.iter().all(Outcome::passed);
-        if self.outcomes.is_empty() || is_first_to_fail {
-            self.recording = Some(run.recording());
-        }
-        self.outcomes.push(outcome);
     }
 
     /// True if the file has been run, and every run so far passed.
@@ -248,9 +248,16 @@ impl FileRuns {
         }
     }
 
-    /// Returns the recording of the first run that failed, or else of the first run.
-    pub fn recording(&self) -> Option<&Recording> {
-        self.recording.as_ref()
+    /// Begins to repeat the first run that failed, or else the first run, so that it can be watched. Returns
+    /// `None` if there was no run.
+    pub fn watch(&self) -> Option<Grading> {
+        let file = self.file.clone().ok()?;
+        Grading::new(&self.name, file, self.choice, Some(self.watch_seed()?)).ok()
+    }
+
+    fn watch_seed(&self) -> Option<u64> {
+        let failed = self.outcomes.iter().find(|it| !it.passed());
+        Some(failed.or(self.outcomes.first())?.seed)
     }
 }
 
@@ -331,7 +338,7 @@ impl FileRuns {
             cells: self.medians().iter().map(Cell::new).collect(),
             remarks,
             unlucky: unlucky.map(u64::from).sum(),
-            watch_seed: self.recording().map(|it| it.seed),
+            watch_seed: self.watch_seed(),
         }
     }
 }
@@ -429,7 +436,11 @@ mod tests {
             (progress.runs_done, progress.runs, progress.file),
             (4, 4, None)
         );
-        let recording = end.lines()[1].recording().expect("it was run");
+        let recording = end.lines()[1]
+            .watch()
+            .expect("it was run")
+            .finish()
+            .recording;
         recording.replay(1_000).expect("it can be watched");
     }
 
@@ -450,6 +461,9 @@ mod tests {
             (Standing::Failed, Some(failed))
         );
         assert!(row.remarks[0].starts_with(&format!("seed {failed}: ")));
+        let watched = line.watch().expect("it was run").finish();
+        assert_eq!(watched.recording.seed, failed);
+        assert_eq!(watched.row.standing, Standing::Failed);
     }
 
     #[test]
@@ -462,7 +476,8 @@ mod tests {
         let table = finished(table);
         assert_eq!(table.rows()[0].passed, "yes");
         assert_eq!(table.rows()[0].file, name);
-        let title = &table.lines()[0].recording().expect("it ran").scenario.title;
+        let watched = table.lines()[0].watch().expect("it ran").finish();
+        let title = watched.recording.scenario.title;
         assert!(title.ends_with("éend") && title.len() <= 256, "{title}");
     }
 

@@ -84,6 +84,7 @@ pub fn history_part(stretch: &Stretch<'_>) -> String {
             What::GaveUp {
                 sequence,
                 operation,
+                ..
             } => event(&process(*sequence), "info", operation),
             _ => continue,
         };

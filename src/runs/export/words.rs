@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use raftarium_sim::causality::{Happening, MessageSummary, Outcome, Place, What};
+use raftarium_sim::notice::AttemptEnd;
 use raftarium_sim::view::RoleKind;
 use raftarium_text::printable::one_line;
 use serde::Serialize;
@@ -105,6 +106,15 @@ fn what(happening: &Happening) -> String {
             "answer to {}: {}",
             raftarium_text::request(operation).english(),
             raftarium_text::answered(answer).english()
+        ),
+        What::GaveUp {
+            operation,
+            attempts: 1,
+            cause: AttemptEnd::Redirect { .. },
+            ..
+        } => format!(
+            "redirected: {}",
+            raftarium_text::request(operation).english()
         ),
         What::GaveUp { operation, .. } => {
             format!("give up: {}", raftarium_text::request(operation).english())

@@ -169,7 +169,6 @@ impl Clients {
     }
 
     /// The leader that a client has last heard of.
-    #[cfg(not(target_family = "wasm"))]
     pub fn leader(&self, client: usize) -> Option<ReplicaId> {
         self.each[client].leader
     }

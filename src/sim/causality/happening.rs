@@ -7,7 +7,7 @@ use raftarium_raft::{Decision, LogIndex, Refusal, ReplicaId, Term};
 use serde::Serialize;
 
 use crate::scenario::action::{Action, MessageId};
-use crate::view::trace::{LossCause, TraceEvent};
+use crate::view::trace::{AttemptEnd, LossCause, TraceEvent};
 use crate::view::{Endpoint, MessageKind, RoleKind};
 
 /// The number of a happening in its [graph](super::CausalGraph). Later happenings have higher numbers.
@@ -179,6 +179,10 @@ pub enum What {
         sequence: u64,
         /// The requested operation.
         operation: Box<Operation>,
+        /// The number of times that the client sent the request.
+        attempts: u32,
+        /// The reason why the last attempt ended.
+        cause: AttemptEnd,
     },
     /// The client's session has expired, and the client has opened a new one.
     SessionRenewed {

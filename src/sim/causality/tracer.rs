@@ -524,6 +524,8 @@ impl Tracer {
                 let what = What::GaveUp {
                     sequence: request.sequence,
                     operation: Box::new(request.operation.clone()),
+                    attempts: request.attempts,
+                    cause: request.attempt_end,
                 };
                 let asked = self.asked.get(client).copied();
                 self.push(Place::Client(*client), what, asked);

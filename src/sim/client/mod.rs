@@ -25,6 +25,7 @@ use raftarium_raft::rng::Pcg32;
 
 pub(super) use self::driver::{ClientFact, ClientInput, ClientOutput, Clients};
 use super::scenario::ReadMode;
+use super::view::trace::AttemptEnd;
 
 /// The client that represents the user of the web page.
 pub(super) const PERSON: ClientId = ClientId(1);
@@ -110,6 +111,8 @@ pub(super) struct Request {
     last_asked: Option<ReplicaId>,
     /// True while the client waits for an answer from `last_asked`, and false while it pauses before a retry.
     awaiting: bool,
+    /// The reason why the latest attempt has ended, or would if the client stopped waiting now.
+    pub(super) attempt_end: AttemptEnd,
 }
 
 /// A client's next action.
@@ -260,6 +263,7 @@ impl Client {
         if request.sequence != sequence || request.asked() != Some(from) {
             return None;
         }
+        request.attempt_end = AttemptEnd::Busy { replica: from };
         request.awaiting = false;
         Some(Next::Pause)
     }
@@ -293,6 +297,7 @@ impl Client {
             is_sent_once,
             last_asked: None,
             awaiting: false,
+            attempt_end: AttemptEnd::NoReply {},
         });
         Next::Send
     }
@@ -311,6 +316,10 @@ impl Client {
             return None;
         }
         self.believed_leader = leader.filter(|&leader| leader != from);
+        request.attempt_end = AttemptEnd::Redirect {
+            replica: from,
+            leader: self.believed_leader,
+        };
         if self.believed_leader.is_some() {
             return Some(Next::Send);
         }
@@ -352,6 +361,7 @@ impl Client {
         request.attempts = request.attempts.saturating_add(1);
         request.last_asked = Some(to);
         request.awaiting = true;
+        request.attempt_end = AttemptEnd::NoReply {};
         to
     }
 }

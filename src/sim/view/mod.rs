@@ -348,8 +348,10 @@ pub struct Counters {
     pub committed_entries: u64,
     /// Operations for which clients received an answer.
     pub answered_operations: u64,
-    /// Operations that clients gave up.
+    /// Operations that clients gave up, without the `redirected_operations`.
     pub abandoned_operations: u64,
+    /// Operations that were sent only once, and ended with a redirect.
+    pub redirected_operations: u64,
     /// Operations that were sent more than once before they were answered.
     pub retried_operations: u64,
     /// Elections won.

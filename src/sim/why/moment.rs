@@ -12,7 +12,7 @@ use crate::replay::Timeline;
 use crate::scenario::RuleName;
 use crate::server::Server;
 use crate::text::seconds;
-use crate::view::trace::{Notice, TraceEvent};
+use crate::view::trace::{AttemptEnd, Notice, TraceEvent};
 use crate::view::{Endpoint, MessageKind, RoleKind};
 use crate::world::World;
 
@@ -71,6 +71,15 @@ fn led_before<'n>(id: ReplicaId, mut before: impl Iterator<Item = &'n Notice>) -
 }
 
 fn is_significant(notice: &Notice) -> bool {
+    // A redirect is as ordinary as an answer.
+    if let TraceEvent::GaveUp {
+        attempts: 1,
+        cause: AttemptEnd::Redirect { .. },
+        ..
+    } = notice.what
+    {
+        return false;
+    }
     matches!(
         notice.what,
         TraceEvent::ElectionStarted { .. }

@@ -1,14 +1,13 @@
 //! Runs the course's test files for the page, in steps, and builds the same table that the command line
-//! prints.
+//! prints. Also prepares single runs for watching.
 
 #![expect(
     clippy::missing_errors_doc,
     reason = "every error is a `SimulationError`"
 )]
 
-use raftarium_course::{Progress, Row, Table, formats};
+use raftarium_course::{GradedRun, Grading, Progress, Row, Table, formats};
 use raftarium_runs::test_file::{Choice, TestFile};
-use raftarium_sim::Recording;
 use raftarium_sim::scenario::Scenario;
 use raftarium_wasm_bindings::error::{argument, argument_error};
 use raftarium_wasm_bindings::values::{give, json_text, small, take, whole};
@@ -78,13 +77,13 @@ impl CourseTable {
         self.table.rows().iter().map(give).collect()
     }
 
-    /// Returns the recording of a row's first failed run, or else of its first run. Returns `undefined` if
-    /// the file was not run.
-    pub fn recording(&self, row: f64) -> Result<Option<Ts<Recording>>, JsValue> {
+    /// Begins to repeat a row's first failed run, or else its first run. Returns `undefined` if the file was
+    /// not run.
+    pub fn watch(&self, row: f64) -> Result<Option<CourseRun>, JsValue> {
         let row = usize::from(small(row, "row")?);
         let line = self.table.lines().get(row);
         let line = line.ok_or_else(|| argument("row", &format!("there is no row {row}")))?;
-        line.recording().map(give).transpose()
+        Ok(line.watch().map(|grading| CourseRun { grading }))
     }
 
     /// The table as comma-separated values.
@@ -95,6 +94,41 @@ impl CourseTable {
     /// The table as Markdown.
     pub fn markdown(&self) -> String {
         formats::markdown(&self.table.rows())
+    }
+}
+
+/// One run of a test file, which is being prepared for watching.
+#[wasm_bindgen]
+pub struct CourseRun {
+    grading: Grading,
+}
+
+#[wasm_bindgen]
+impl CourseRun {
+    /// Begins a run with the default settings. The seed defaults to the file's own, or else to 1.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        #[wasm_bindgen(unchecked_param_type = "string")] name: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue,
+        seed: Option<f64>,
+    ) -> Result<Self, JsValue> {
+        let name = string(name, "name", NAME_BYTES_MAX)?;
+        let text = string(text, "text", TestFile::JSON_BYTES_MAX)?;
+        let seed = seed.map(|seed| whole(seed, "seed")).transpose()?;
+        let grading = TestFile::from_json(&text)
+            .and_then(|file| Grading::new(&name, file, Choice::default(), seed))
+            .map_err(argument_error)?;
+        Ok(Self { grading })
+    }
+
+    /// Runs at most this many events. Returns the graded run once it is over.
+    pub fn advance(&mut self, events: f64) -> Result<Option<Ts<GradedRun>>, JsValue> {
+        let events = small(events, "events")?;
+        self.grading
+            .advance(events.into())
+            .as_ref()
+            .map(give)
+            .transpose()
     }
 }
 

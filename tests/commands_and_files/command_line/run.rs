@@ -3,6 +3,7 @@
 use serde_json::Value as Json;
 
 use super::{file, raftarium, stdout, text};
+use crate::program::raftarium_in;
 
 /// Returns what `run` prints for a scenario that follows a public bug report.
 fn run_report(name: &str, options: &[&str]) -> String {
@@ -67,6 +68,18 @@ fn a_redirect_is_printed_between_the_request_and_its_answer() {
     );
     assert!(place("R5 redirects C1 to R3") < place("written after"));
     assert_eq!(said.matches("redirects").count(), 1, "{said}");
+}
+
+#[test]
+fn a_redirect_of_the_only_attempt_is_printed_once_and_not_as_giving_up() {
+    let scenario = r#"{"replicas": 3, "clients": {"attempts_max": 1}, "protocol": {"request_wait_us": 0},
+        "actions": [{"at_us": 0, "do": {"request": {"operation": {"get": {"key": "x"}}}}}]}"#;
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("a.json"), scenario).unwrap();
+    let output = raftarium_in(folder.path(), &["run", "a.json", "--until", "0.1"]);
+    let said = stdout(&output);
+    assert_eq!(said.matches("redirects C1").count(), 1, "{said}");
+    assert!(!said.contains("gives up"), "{said}");
 }
 
 #[test]

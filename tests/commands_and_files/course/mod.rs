@@ -7,6 +7,7 @@
 //! UPDATE_PINS=1 cargo test --test commands_and_files course::
 //! ```
 
+mod graded;
 mod lenient;
 
 use std::path::{Path, PathBuf};

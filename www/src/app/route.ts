@@ -12,7 +12,7 @@ export const PROGRESS_KEY = "raftarium.progress";
 
 /** Returns the section of the page that an address selects. */
 export function sectionOf({ hash, search }: Location): Section {
-  if (/^#(?:own|course)\b/.test(hash)) {
+  if (/^#(?:own|course(?!\.[\w-]))\b/.test(hash)) {
     return "own";
   }
   if (/^#story\b/i.test(hash)) {

@@ -89,7 +89,7 @@ test("the form says that its user gave up, and a dropped promise raises no error
   const form = cluster.locator("raft-client-form");
   await form.getByRole("button", { name: "Put" }).click();
   await cluster.evaluate((element: RaftCluster) => element.goTo(1000));
-  await expect(form.locator("output")).toHaveText(/^you give up on .*x.*1/i);
+  await expect(form.locator("output")).toHaveText(/^R\d redirects your .*x.*1.* not sent again/);
 });
 
 test("a frame reports the error to its parent", async ({ page, baseURL }) => {

@@ -37,6 +37,16 @@ test("the light script shows a cluster and a table @journey", async ({ page }) =
   expect(parts.filter((name) => /guided|chapters|lessons|panels/.test(name))).toEqual([]);
 });
 
+test("only a test with the part `score` fetches the grading code", async ({ page }) => {
+  const parts = await openLight(page, '<raft-cluster parts="ring score" paused></raft-cluster>');
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  expect(parts).not.toContain("grade");
+  await call(cluster, (element) => element.open("crash-leader"));
+  await expect(cluster.getByRole("region", { name: "Score" })).toContainText("crash-leader");
+  expect(parts).toContain("grade");
+});
+
 test("a table fetches the simulator only when the reader takes over", {
   tag: "@full-site",
 }, async ({ page }) => {

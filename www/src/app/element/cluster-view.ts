@@ -19,6 +19,7 @@ import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
 import { Fallback } from "./fallback.js";
 import { GivenSource } from "./given-source.js";
+import { graderFor } from "./grader.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
 import { Mistakes } from "./mistakes.js";
@@ -61,6 +62,7 @@ const DRAWS: readonly (keyof State)[] = [
   "instruments",
   "sharedRun",
   "hasUnseenStart",
+  "graded",
 ];
 
 /** The properties whose values get a warning if they are not valid. */
@@ -89,6 +91,7 @@ export class ClusterView implements ReactiveController {
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
     this.given = new GivenSource(host, controller, this.#downloads);
+    controller.session.graded.grader = graderFor(host, controller, this.#downloads);
     this.mistakes = new Mistakes(host);
     controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
     this.#fallback = new Fallback(host);

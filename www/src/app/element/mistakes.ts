@@ -94,8 +94,9 @@ function allowedInstead(name: string, value: string): string | false {
     case "theme":
       return lacks(["light", "dark"], value);
     case "parts": {
-      const hasOther = word.split(/[\s,]+/).some((part) => part && lacks(LABORATORY, part));
-      return hasOther && word !== "guide" && `${LABORATORY.join(", ")}; or guide alone`;
+      const known = [...LABORATORY, "score"];
+      const hasOther = word.split(/[\s,]+/).some((part) => part && lacks(known, part));
+      return hasOther && word !== "guide" && `${known.join(", ")}; or guide alone`;
     }
     case "speed": {
       const isInRange = Number(value) >= SPEED_MIN && Number(value) <= SPEED_MAX;

@@ -9,10 +9,19 @@ export const CONTROLS = ["none", "play", "steps", "all"] as const;
 export type Controls = (typeof CONTROLS)[number];
 
 /** The names of the parts that can be shown. `story` is the narration, and `narration` is the list of events. */
-export const PARTS = ["ring", "logs", "stores", "story", "narration", "form", "guide"] as const;
+export const PARTS = [
+  "ring",
+  "logs",
+  "stores",
+  "story",
+  "narration",
+  "form",
+  "guide",
+  "score",
+] as const;
 export type PartName = (typeof PARTS)[number];
 
-/** The parts of the full laboratory, which are all parts except the guide. */
+/** The parts of the full laboratory, which are all parts except the guide and the score. */
 export const LABORATORY: readonly PartName[] = [
   "ring",
   "logs",

@@ -7,6 +7,8 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Assignment } from "../../features/guide/exercise/homework.js";
+import { linkedTestName } from "../../model/core/graded.js";
+import { shownGraded } from "../../model/core/shown.js";
 import type { State } from "../../model/core/state.js";
 import { actionsIn } from "../../model/core/time/action-count.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
@@ -182,7 +184,10 @@ export class AddressBar {
     if (this.#planned && isInSameSection && this.#mode !== "opening" && !this.#awaitsLesson) {
       this.#write();
     }
-    this.#next = this.#mode === "opening" ? "replaceState" : "pushState";
+    // The test of an address opens only after its grading.
+    const { source } = this.#cluster.controller;
+    const isAddressed = source === location.hash && linkedTestName(source) !== undefined;
+    this.#next = this.#mode === "opening" || isAddressed ? "replaceState" : "pushState";
   }
 
   stateChanged(before: State, after: State): void {
@@ -285,7 +290,12 @@ export class AddressBar {
       !GUIDE.value &&
       (document.body.dataset.section === "learn" ||
         (GUIDE.isLoading && sectionOf(location) === "learn"));
-    if (isAway() || awaitsGuide || this.#mode === "faulty") {
+    if (
+      isAway() ||
+      awaitsGuide ||
+      controller.session.graded.isGrading(controller.source) ||
+      this.#mode === "faulty"
+    ) {
       return;
     }
     this.#writtenMs = performance.now();
@@ -304,7 +314,7 @@ export class AddressBar {
     this.#awaitsLesson = false;
     const address = learns
       ? { fragment: lessonFragment(controller), whole: true }
-      : controller.sharing.address();
+      : (testAddress(controller.state) ?? controller.sharing.address());
     if (!address) {
       return;
     }
@@ -329,6 +339,12 @@ export class AddressBar {
   }
 }
 
+/** Returns the address of a built-in test's graded run, whose score a link to its moment would lose. */
+function testAddress(state: State) {
+  const name = shownGraded(state)?.built_in;
+  return name === undefined ? undefined : { fragment: `course.${name}`, whole: true };
+}
+
 /** Returns the page's address without the fragment, the parameters that name a run, and these others. */
 function bareAddress(...others: string[]): string {
   const url = new URL(location.href);
@@ -347,9 +363,9 @@ function isAway(): boolean {
   return hidesCluster(document.body.dataset.section);
 }
 
-/** True if a fragment is meant as the link to a run or an exercise, even a damaged one. It works without the core. */
+/** True if a fragment is meant as the link to a run, an exercise or a test, even a damaged one. It works without the core. */
 function isLinkText(hash: string): boolean {
-  return /^#(?:run|exercise)\./i.test(hash);
+  return /^#(?:run|exercise)\./i.test(hash) || Boolean(linkedTestName(hash));
 }
 
 /**

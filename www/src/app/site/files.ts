@@ -9,6 +9,7 @@ import { FILES_MAX, filesIn, headOf } from "../../cluster/ui/files/dropped.js";
 import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
 import { readFiles } from "../../features/course/files.js";
 import { RaftCourse } from "../../features/course/raft-course.js";
+import { RaftScore } from "../../features/course/raft-score.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { lossyText } from "../../model/core/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -43,11 +44,13 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   const course = document.querySelector("raft-course");
   const stage = document.querySelector("main");
   RaftCourse.define();
+  RaftScore.define();
 
   // Play at least at real-time speed, since a test run of half a minute is too long to watch in
   // slow motion.
-  course?.addEventListener("raft-watch", ({ detail: recording }) => {
-    if (cluster?.open(recording)) {
+  course?.addEventListener("raft-watch-test", ({ detail: graded }) => {
+    cluster?.controller.session.graded.keep(graded);
+    if (cluster?.open(graded.recording)) {
       show("laboratory");
       cluster.controller.pace.speed = Math.max(cluster.speed, 1);
       window.scrollTo(0, 0);

@@ -5,17 +5,18 @@
 import { css, html, nothing, type PropertyValues } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
-import { HappeningField } from "../../../pkg/raftarium.js";
+import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
 import { sortNames, sortOf } from "../../base/text/events/sorts.js";
 import { flawsText } from "../../base/text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import type { Frame } from "../../model/core/session.js";
-import { shownJournal } from "../../model/core/shown.js";
+import { shownGraded, shownJournal } from "../../model/core/shown.js";
 import type { EventFilter } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
 import { rowText } from "../../model/core/time/trace-text.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { courseJson, courseJsonStyle, messageAt } from "../panels/course-json.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
 import { repeat } from "../ui/repeat.js";
@@ -38,6 +39,9 @@ const SEARCHED_MAX = 6000;
 const SOUGHT_MAX = 21;
 /** The list scrolls to new lines if it is within this distance of its end. */
 const NEAR_PX = 24;
+
+/** The trace's events in which a client sends a request, or its attempt ends. */
+const OF_CLIENT = [HappeningKind.Asked, HappeningKind.Told, HappeningKind.GaveUp];
 
 const EVERYTHING: EventFilter = { at: undefined, sought: "", sort: undefined };
 
@@ -63,6 +67,7 @@ export class RaftEventList extends Part {
     shared,
     panel,
     momentStyle,
+    courseJsonStyle,
     css`
       @media screen {
         :host([folded]) {
@@ -100,7 +105,7 @@ export class RaftEventList extends Part {
       li {
         display: grid;
         grid-template-columns: 4rem 1fr;
-        gap: 0.5rem;
+        gap: 0 0.5rem;
         align-items: baseline;
       }
       .filters {
@@ -206,9 +211,13 @@ export class RaftEventList extends Part {
     const { frame } = this.controller.state.shown;
     const flaws = frame && flawsText(frame.view, this.controller.run);
     const caughtUp = catchUpText(this.controller.state);
+    const graded = shownGraded(this.controller.state);
+    // A graded run also lists the answers, for the sake of their JSON.
     const lines = eventFilter
       ? []
-      : shownJournal(this.controller.state).filter((line) => line.weight > 0);
+      : shownJournal(this.controller.state).filter(
+          (line) => line.weight > 0 || (graded && line.isOfClient),
+        );
     return html`
       <header>
         <h2 id="heading">${words.what_happened}</h2>
@@ -231,6 +240,7 @@ export class RaftEventList extends Part {
               ${seconds(line.atUs)}
             </button>
             <span ${scrollable()}>${line.text}</span>
+            ${line.isOfClient ? courseJson(messageAt(graded, line.event)) : nothing}
           </li>`,
         )}
       </ol>
@@ -301,6 +311,7 @@ export class RaftEventList extends Part {
         break;
       }
     }
+    const graded = shownGraded(this.controller.state);
     return repeat(
       rows.reverse(),
       ({ row }) => row,
@@ -318,6 +329,7 @@ export class RaftEventList extends Part {
             ${at}
           </button>
           <span ${scrollable()}>${text}</span>
+          ${OF_CLIENT.includes(trace.kind(row)) ? courseJson(messageAt(graded, trace.at(row, HappeningField.Event))) : nothing}
         </li>`;
       },
     );

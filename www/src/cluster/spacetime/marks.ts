@@ -72,9 +72,14 @@ function drawMark(
       brush.circle(x, y, 3.5).fill(ground).stroke(muted, 1.5);
       brush.shape("M0,-2 V0 H1.5", x, y).stroke(muted, 1.5);
       break;
+    case HappeningKind.GaveUp:
+      // A redirect is no harm, and has its arrow.
+      if (detail === 0) {
+        brush.shape(CROSS, x, y, 4).stroke(danger.edge, 2.5);
+      }
+      break;
     case HappeningKind.Truncated:
     case HappeningKind.Crashed:
-    case HappeningKind.GaveUp:
       brush.shape(CROSS, x, y, kind === HappeningKind.Crashed ? 6 : 4).stroke(danger.edge, 2.5);
       break;
     case HappeningKind.Started:

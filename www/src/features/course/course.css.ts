@@ -117,6 +117,35 @@ export const layout = css`
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }
+  tr.remarks td {
+    padding-block-start: 0;
+  }
+  /* The remarks stay in view while the columns scroll. */
+  tr.remarks p {
+    position: sticky;
+    inset-inline-start: 0;
+    width: fit-content;
+    max-width: calc(100cqi - 2.25rem);
+    padding-inline: 0.5rem;
+    color: var(--_muted);
+    font-size: 0.8125rem;
+    overflow-wrap: anywhere;
+  }
+  tbody tr:is(:has(+ .remarks), :has(+ .again)) > :is(th, td) {
+    border-bottom-color: transparent;
+  }
+  @container (max-width: 36rem) {
+    tbody th {
+      max-width: 9rem;
+    }
+    td.settings {
+      min-width: 7rem;
+    }
+  }
+`;
+
+/** The badges of the tiers, in the table and in a run's score. */
+export const tiers = css`
   .tier {
     display: inline-block;
     min-width: 3.5rem;
@@ -153,30 +182,5 @@ export const layout = css`
   }
   .none::before {
     content: "○ ";
-  }
-  tr.remarks td {
-    padding-block-start: 0;
-  }
-  /* The remarks stay in view while the columns scroll. */
-  tr.remarks p {
-    position: sticky;
-    inset-inline-start: 0;
-    width: fit-content;
-    max-width: calc(100cqi - 2.25rem);
-    padding-inline: 0.5rem;
-    color: var(--_muted);
-    font-size: 0.8125rem;
-    overflow-wrap: anywhere;
-  }
-  tbody tr:is(:has(+ .remarks), :has(+ .again)) > :is(th, td) {
-    border-bottom-color: transparent;
-  }
-  @container (max-width: 36rem) {
-    tbody th {
-      max-width: 9rem;
-    }
-    td.settings {
-      min-width: 7rem;
-    }
   }
 `;

@@ -2,8 +2,8 @@
  * The jobs that run a table of test files. The work is cut into slices, so that a table can be
  * stopped without losing its rows, and so that it can run in the page if no worker may start.
  */
-import { CourseTable } from "../../../pkg/raftarium.js";
-import type { TableRequest, TableResult, TableState } from "./protocol.js";
+import { CourseRun, CourseTable, type GradedRun } from "../../../pkg/raftarium.js";
+import type { TableRequest, TableResult, TableState, TestRequest } from "./protocol.js";
 
 /** The number of events simulated between two checks of the clock. They take a few milliseconds. */
 const EVENTS = 2_000;
@@ -23,6 +23,15 @@ export type TableJobs = ReturnType<typeof tableJobs>["jobs"];
 /** Returns the jobs for one table, and a function that frees the table's memory. */
 export function tableJobs({ sliceMs, load, enter }: TableHost) {
   let table: CourseTable | undefined;
+  /** The run that is being prepared for watching. */
+  let run: CourseRun | undefined;
+  const beginRun = (make: () => CourseRun | undefined): boolean =>
+    enter(() => {
+      run?.free();
+      run = undefined;
+      run = make();
+      return run !== undefined;
+    });
   const withTable = <Result>(call: (table: CourseTable) => Result): Result =>
     enter(() => {
       if (!table) {
@@ -43,15 +52,20 @@ export function tableJobs({ sliceMs, load, enter }: TableHost) {
     advance: () => withTable((table) => advance(table, sliceMs)),
     result: (): TableResult =>
       withTable((table) => ({ rows: table.rows(), csv: table.csv(), markdown: table.markdown() })),
-    recording: (row: number) => enter(() => table?.recording(row)),
+    beginRow: (row: number) => beginRun(() => table?.watch(row)),
+    beginTest: ({ name, text, seed }: TestRequest) =>
+      beginRun(() => new CourseRun(name, text, seed)),
+    advanceRun: () => enter(() => advanceRun(run, sliceMs)),
   };
   const close = () => {
     try {
       enter(() => table?.free());
+      enter(() => run?.free());
     } catch {
       // The core has been replaced, which already freed the table's memory.
     }
     table = undefined;
+    run = undefined;
   };
   return { jobs, close };
 }
@@ -66,6 +80,19 @@ function newTable({ files, choices, seeds }: TableRequest): CourseTable {
     }
   }
   return table;
+}
+
+/** Returns the graded run, or `undefined` if it needs another slice. */
+function advanceRun(run: CourseRun | undefined, sliceMs: number): GradedRun | undefined {
+  if (!run) {
+    throw new Error("No run has been started.");
+  }
+  const endMs = performance.now() + sliceMs;
+  let graded: GradedRun | undefined;
+  do {
+    graded = run.advance(EVENTS);
+  } while (!graded && performance.now() < endMs);
+  return graded;
 }
 
 function advance(table: CourseTable, sliceMs: number): TableState {

@@ -11,6 +11,13 @@ export interface TableRequest {
   seeds: number | undefined;
 }
 
+/** A test that is run once, with the default settings. The seed defaults to the file's own, or else to 1. */
+export interface TestRequest {
+  name: string;
+  text: string;
+  seed: number | undefined;
+}
+
 /** The state of a table after a slice of work. */
 export interface TableState {
   progress: Progress;

@@ -1,12 +1,12 @@
 /**
  * `<raft-course>` runs test files of the networks course, and shows their results in a table. If
  * the user has changed the settings, the table also has the results for the default settings. To
- * show a row on a stage, listen for `raft-watch`, whose detail is the recording of that row's run.
+ * show a row on a stage, listen for `raft-watch-test`, whose detail is that row's graded run.
  */
 import { html, LitElement, nothing } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import type { Choice, Progress, Recording, Row } from "../../../pkg/raftarium.js";
+import type { Choice, GradedRun, Progress, Row } from "../../../pkg/raftarium.js";
 import { isAbort } from "../../base/jobs/job-worker.js";
 import type { Place } from "../../base/jobs/start.js";
 import { count } from "../../base/text/names.js";
@@ -19,7 +19,7 @@ import { download } from "../../cluster/ui/files/download.js";
 import { closeIcon, fileIcon, playIcon } from "../../cluster/ui/icons.js";
 import { panel } from "../../cluster/ui/styles/panel.css.js";
 import { palette, shared } from "../../cluster/ui/styles/shared.css.js";
-import { layout } from "./course.css.js";
+import { layout, tiers } from "./course.css.js";
 import { readFiles } from "./files.js";
 import type { CourseInput, TableRequest } from "./protocol.js";
 import { rowsTable } from "./rows.js";
@@ -43,7 +43,7 @@ const READS = { lease: words.by_lease, read_index: words.by_read_index, log: wor
  * The event that asks for a run to be shown on a stage. Its detail has everything needed to replay
  * the run.
  */
-export type WatchEvent = CustomEvent<Recording>;
+export type WatchEvent = CustomEvent<GradedRun>;
 
 export class RaftCourse extends anyDocument(LitElement) {
   static override properties = {
@@ -77,7 +77,7 @@ export class RaftCourse extends anyDocument(LitElement) {
   #exports: { csv: string; markdown: string } | undefined;
   #announcedMs = 0;
 
-  static override styles = [shared, palette, panel, layout];
+  static override styles = [shared, palette, panel, tiers, layout];
 
   static define(): void {
     if (!customElements.get("raft-course")) {
@@ -262,13 +262,13 @@ export class RaftCourse extends anyDocument(LitElement) {
   }
 
   async #watch(row: number): Promise<void> {
-    const recording = await this.#table?.recording(row).catch((error) => this.#fail(error));
-    if (recording) {
+    const graded = await this.#table?.watch(row).catch((error) => this.#fail(error));
+    if (graded) {
       this.watched = row;
-      const { scenario, seed } = recording;
+      const { scenario, seed } = graded.recording;
       this.#announce(say(words.on_the_stage, { title: scenario.title ?? "", seed }));
-      const event: WatchEvent = new CustomEvent("raft-watch", {
-        detail: recording,
+      const event: WatchEvent = new CustomEvent("raft-watch-test", {
+        detail: graded,
         bubbles: true,
         composed: true,
       });
@@ -342,6 +342,6 @@ declare global {
     "raft-course": RaftCourse;
   }
   interface HTMLElementEventMap {
-    "raft-watch": WatchEvent;
+    "raft-watch-test": WatchEvent;
   }
 }

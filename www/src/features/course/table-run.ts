@@ -3,12 +3,13 @@
  * the cluster on the stage alone. If no worker may start, it runs in the page.
  */
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import type { Recording } from "../../../pkg/raftarium.js";
+import type { GradedRun } from "../../../pkg/raftarium.js";
 import { JobWorker } from "../../base/jobs/job-worker.js";
 import type { Place, WorkerScript } from "../../base/jobs/start.js";
 import { say } from "../../base/text/say.js";
 import { CoreError, errorText, isTrap } from "../../base/wasm/errors.js";
 import { TOOLS_MODULE } from "../../base/wasm/modules.js";
+import { jobsInPage } from "./in-page.js";
 import type { TableJobs } from "./jobs.js";
 import type { TableRequest, TableResult, TableState } from "./protocol.js";
 import TableFile from "./worker.js?worker";
@@ -23,30 +24,15 @@ const SCRIPT: WorkerScript<TableJobs> = {
   file: TableFile,
   blob: () => import("./worker.js?worker&inline"),
   modules: () => TOOLS_MODULE.load(),
-  async inPage() {
-    // Only this fallback needs the full module's script, for which dropping a file would otherwise wait.
-    const [{ TOOLS }, { tableJobs }] = await Promise.all([
-      import("../../base/wasm/tools.js"),
-      import("./jobs.js"),
-    ]);
-    const { life } = TOOLS;
-    return tableJobs({
-      sliceMs: PAGE_SLICE_MS,
-      load: () => TOOLS.load(),
-      enter(call) {
-        if (life !== TOOLS.life) {
-          throw new Error(words.core_begun_anew);
-        }
-        return TOOLS.enter(call);
-      },
-    });
-  },
+  inPage: () => jobsInPage(PAGE_SLICE_MS),
 };
 
 /** One run of a table. Its worker lives until `close`, so that a row can be watched afterwards. */
 export class TableRun {
   readonly #worker = new JobWorker(SCRIPT);
   #isStopped = false;
+  /** The worker prepares one row at a time. */
+  #watching: Promise<unknown> = Promise.resolve();
 
   get place(): Place | undefined {
     return this.#worker.place;
@@ -65,9 +51,13 @@ export class TableRun {
     return { ...(await this.#worker.run("result", undefined)), isStopped: state.hasMore };
   }
 
-  /** Returns the recording of a row, if that row has run. */
-  recording(row: number): Promise<Recording | undefined> {
-    return this.#worker.run("recording", row);
+  /** Returns the graded run of a row, if that row has run. */
+  watch(row: number): Promise<GradedRun | undefined> {
+    const graded = this.#watching.then(async () =>
+      (await this.#worker.run("beginRow", row)) ? finishRun(this.#worker) : undefined,
+    );
+    this.#watching = graded.catch(() => undefined);
+    return graded;
   }
 
   /** Ends the run after the current slice. The finished rows are kept. */
@@ -79,6 +69,14 @@ export class TableRun {
   close(): void {
     this.#worker.stop();
   }
+}
+
+async function finishRun(worker: JobWorker<TableJobs>): Promise<GradedRun> {
+  let graded: GradedRun | undefined;
+  while (!graded) {
+    graded = await worker.run("advanceRun", undefined);
+  }
+  return graded;
 }
 
 /** Returns the message for a failed call. A failure of the core is marked as a bug of this program. */

@@ -1,6 +1,7 @@
 /** Says what an attempt has led to so far: who was elected, and what became of the learner's request. */
 import guide from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { Goal, Notice, Simulation, View } from "../../../pkg/raftarium.js";
+import { redirectText } from "../../base/text/events/notices.js";
 import { outcomeText } from "../../base/text/message-words.js";
 import { duration, replicaName } from "../../base/text/names.js";
 import { spaced } from "../../base/text/notation.js";
@@ -73,6 +74,6 @@ function requestText(notices: readonly Notice[], view: View, goal: Goal): string
       : say(words.measured, { ...facts, goal: duration(limitUs) });
   }
   return what && "gave_up" in what
-    ? say(words.gave_up, { time: duration(what.gave_up.took_us) })
+    ? (redirectText(what.gave_up) ?? say(words.gave_up, { time: duration(what.gave_up.took_us) }))
     : "";
 }

@@ -1,6 +1,7 @@
 /** Makes the scene of a frame of the simulator. */
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, Notice, Simulation, View } from "../../../pkg/raftarium.js";
+import { redirectIn } from "../../base/text/events/notices.js";
 import { commandText, outcomeText } from "../../base/text/message-words.js";
 import { clientName, datum } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
@@ -104,6 +105,9 @@ function stateOf({ current }: ClientView, ending: Notice | undefined): Client["s
     return undefined;
   }
   const command = commandText(what.gave_up.operation);
+  if (redirectIn(what.gave_up) && !what.gave_up.new_client) {
+    return { kind: "failed", text: say(words.card_redirected, { command }) };
+  }
   return what.gave_up.new_client
     ? {
         kind: "failed",

@@ -5,6 +5,7 @@ use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
 use raftarium_runs::document::Document;
+use raftarium_runs::test_file;
 use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
 use super::html_tokens::StartTag;
@@ -17,7 +18,7 @@ const LESSON_COUNT: usize = 10;
 const LEVELS: &str = "none, play, steps, all";
 const LAYOUTS: &str = "ring, rows, disk, regions";
 const THEMES: &str = "light, dark";
-const PARTS: &str = "ring, logs, stores, story, narration, form";
+const PARTS: &str = "ring, logs, stores, story, narration, form, score";
 
 const CUT_OFF: &str = "A quotation mark or an apostrophe has cut off the JSON in `scenario`. \
     Write scenario='…', and each apostrophe inside it as &#39;.";
@@ -30,6 +31,7 @@ pub(super) fn warnings(tag: &StartTag, syntax: TagSyntax) -> Vec<String> {
         }
         warnings.extend(match name.as_str() {
             "scenario" if is_cut_off(value, tag) => Some(CUT_OFF.into()),
+            "scenario" | "link" if is_built_in_test(value) => score_warning(value, tag),
             "scenario" => scenario_warning(value),
             // An empty value selects the default.
             _ if value.is_empty() => None,
@@ -145,6 +147,26 @@ fn scenario_warning(value: &str) -> Option<String> {
         None => "The site's “Embed” writes the tag for any scenario.".into(),
     };
     Some(format!("There is no scenario `{name}`. {advice}"))
+}
+
+fn is_built_in_test(value: &str) -> bool {
+    let value = value.trim();
+    let name = value.split_once("#course.").map_or(value, |(_, name)| name);
+    test_file::shipped().iter().any(|(known, _)| *known == name)
+}
+
+/// Warns of a built-in test in a tag that lacks the part `score`.
+fn score_warning(test: &str, tag: &StartTag) -> Option<String> {
+    let parts = tag.attributes.get("parts");
+    // A generator may fill in the parts.
+    let may_have_score = parts.is_some_and(|parts| {
+        parts.to_lowercase().contains("score") || parts.contains(['{', '$', '<'])
+    });
+    (!may_have_score).then(|| {
+        format!(
+            "`{test}` is a built-in test, which needs the part `score` in the attribute `parts`."
+        )
+    })
 }
 
 fn is_link(value: &str) -> bool {

@@ -3,7 +3,7 @@
 use raftarium_raft::kv::{Answer, ClientId};
 use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sim::action::Action;
-use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::notice::{AttemptEnd, TraceEvent};
 use raftarium_sim::scenario::Workload;
 use raftarium_sim::view::ClientView;
 use raftarium_sim::{Refused, World};
@@ -95,8 +95,20 @@ fn a_further_client_gives_up_at_a_redirect() {
     wait(&mut world, 2_000_000);
     assert!(matches!(
         ending(&world),
-        Some(TraceEvent::GaveUp { attempts: 1, .. })
+        Some(TraceEvent::GaveUp {
+            attempts: 1,
+            cause: AttemptEnd::Redirect { replica: R1, .. },
+            ..
+        })
     ));
+    let counters = world.counters();
+    assert_eq!(
+        (
+            counters.redirected_operations,
+            counters.abandoned_operations
+        ),
+        (1, 0)
+    );
     assert_eq!(world.store(R2, 1).unwrap(), []);
 }
 
@@ -114,7 +126,14 @@ fn a_further_client_waits_without_an_alarm_until_the_workload_needs_it() {
     let client = last_client(&world);
     assert_eq!(client.current.map(|it| it.attempts), Some(1));
     world.apply(with_clients(client.id.0 - 1)).unwrap();
-    assert!(matches!(ending(&world), Some(TraceEvent::GaveUp { .. })));
+    assert!(matches!(
+        ending(&world),
+        Some(TraceEvent::GaveUp {
+            cause: AttemptEnd::NoReply {},
+            ..
+        })
+    ));
+    assert_eq!(world.counters().abandoned_operations, 1);
 }
 
 #[test]

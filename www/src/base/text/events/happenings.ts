@@ -28,7 +28,7 @@ import {
 } from "../names.js";
 import { joined, say } from "../say.js";
 import { decisionText } from "./decisions.js";
-import { endpointName, lossCauses, noticeText } from "./notices.js";
+import { endpointName, lossCauses, noticeText, redirectText } from "./notices.js";
 import { refusalText } from "./refusals.js";
 
 /**
@@ -68,7 +68,8 @@ const SENTENCES = (
   byLength: boolean,
 ): Cases<What, string> => {
   const who = placeName(place);
-  const you = typeof place === "object" && "client" in place && place.client === PERSON;
+  const client = typeof place === "object" && "client" in place ? place.client : undefined;
+  const you = client === PERSON;
   return {
     // --- messages ---
     sent: (summary) =>
@@ -146,9 +147,12 @@ const SENTENCES = (
         ? say(words.you_told, { operation, sequence, answer })
         : say(words.told, { who, operation, sequence, answer });
     },
-    gave_up: ({ operation: asked }) => {
-      const operation = operationText(asked);
-      return you ? say(words.you_gave_up, { operation }) : say(words.gave_up, { who, operation });
+    gave_up: (ending) => {
+      const operation = operationText(ending.operation);
+      const gaveUp = you
+        ? say(words.you_gave_up, { operation })
+        : say(words.gave_up, { who, operation });
+      return (client !== undefined && redirectText({ ...ending, client })) || gaveUp;
     },
     session_renewed: ({ session }) =>
       you

@@ -24,6 +24,8 @@ export interface JournalLine {
   isCommit?: boolean;
   /** @internal */
   isMilestone?: boolean;
+  /** True if a client sends a request, or its attempt ends. @internal */
+  isOfClient?: boolean;
   /**
    * The name of the line's group. Among consecutive lines of the same group, only the last is kept.
    */
@@ -76,6 +78,8 @@ function lineOf(notice: Notice, tickUs: number | undefined): JournalLine {
     alarms: isAlarming(notice),
     isCommit: "committed" in what,
     isMilestone: isMilestone(notice),
+    isOfClient:
+      "done" in what ? "request" in what.done.action : "answered" in what || "gave_up" in what,
     run: runOf(notice),
   };
 }

@@ -113,17 +113,22 @@ const NOTICES: Cases<TraceEvent, string> = {
       answer: answerText(answer),
       time: duration(took_us),
     }),
-  gave_up: ({ client, operation, attempts }) =>
-    client === PERSON
-      ? say(words.gave_up_you, {
-          operation: operationText(operation),
-          attempts: counted(counts.attempts, attempts),
-        })
-      : say(words.gave_up_in_full, {
-          client: clientName(client),
-          operation: operationText(operation),
-          attempts: counted(counts.attempts, attempts),
-        }),
+  gave_up: (ending) => {
+    const { client, operation, attempts } = ending;
+    return (
+      redirectText(ending) ??
+      (client === PERSON
+        ? say(words.gave_up_you, {
+            operation: operationText(operation),
+            attempts: counted(counts.attempts, attempts),
+          })
+        : say(words.gave_up_in_full, {
+            client: clientName(client),
+            operation: operationText(operation),
+            attempts: counted(counts.attempts, attempts),
+          }))
+    );
+  },
   session_renewed: ({ client, session }) =>
     say(words.session_renewed_in_full, { client: ownerName(client), session }),
 
@@ -173,6 +178,32 @@ export function noticeText({ what }: Notice): string {
   return sentence(match(what, NOTICES));
 }
 
+type Ending = Omit<Payload<TraceEvent, "gave_up">, "sequence" | "took_us">;
+
+/** Returns the redirect that ended a request's only attempt. The client has then not given up on a silent cluster. */
+export function redirectIn({ attempts, cause }: Pick<Ending, "attempts" | "cause">) {
+  return attempts === 1 && "redirect" in cause ? cause.redirect : undefined;
+}
+
+/** Describes the redirect that ended a request's only attempt, if any. */
+export function redirectText(ending: Ending): string | undefined {
+  const redirect = redirectIn(ending);
+  if (!redirect) {
+    return undefined;
+  }
+  const names = {
+    replica: replicaName(redirect.replica),
+    client: ownerName(ending.client),
+    operation: operationText(ending.operation),
+  };
+  const text =
+    redirect.leader === undefined
+      ? say(words.redirected_nowhere, names)
+      : say(words.redirected, { ...names, leader: replicaName(redirect.leader) });
+  const isUsers = ending.client === PERSON || ending.new_client;
+  return isUsers ? joined("sentences", [text, words.not_sent_again]) : text;
+}
+
 /** Returns the importance of a notice. */
 export function noticeWeight(notice: Notice): Weight {
   const { what } = notice;
@@ -184,6 +215,9 @@ export function noticeWeight(notice: Notice): Weight {
   }
   if ("answered" in what) {
     return endsUserRequest(notice) ? 1 : 0;
+  }
+  if ("gave_up" in what && redirectIn(what.gave_up) && !endsUserRequest(notice)) {
+    return 1;
   }
   return MINOR.has(tagOf(what)) ? 1 : 2;
 }

@@ -9,12 +9,14 @@ import { entryThatMatters } from "../../../base/wasm/committed.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { COMMANDS } from "../../../model/core/commands.js";
 import type { Frame } from "../../../model/core/session.js";
+import { shownGraded } from "../../../model/core/shown.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import { sameSubject } from "../../../picture/scene/subject.js";
 import { commandButton } from "../../ui/command-button.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
+import { courseJson, courseJsonStyle, messageLike } from "../course-json.js";
 import { entryFacts } from "./entry.js";
 import { clientFacts, clusterFacts, linkFacts } from "./facts.js";
 import { messageFacts } from "./message.js";
@@ -46,6 +48,7 @@ export class RaftInspector extends Part {
   static override styles = [
     shared,
     panel,
+    courseJsonStyle,
     css`
       dl {
         display: grid;
@@ -197,7 +200,8 @@ export class RaftInspector extends Part {
       case "message": {
         const { detail, gone } = this.#message(subject);
         return detail
-          ? messageFacts(detail, gone, frame.view, why)
+          ? html`${messageFacts(detail, gone, frame.view, why)}
+              ${courseJson(messageLike(shownGraded(this.controller.state), detail), { isOpen: true })}`
           : html`<h2>${words.a_message}</h2>
               <p class="muted">${words.not_in_flight}</p>
               ${why}`;

@@ -54,6 +54,11 @@ export const CHARTS: readonly Chart[] = [
         label: "given_up",
         of: (it) => it.rate("abandoned_operations"),
       },
+      {
+        column: "redirected_per_s",
+        label: "redirected",
+        of: (it) => it.rate("redirected_operations"),
+      },
     ],
   },
   {

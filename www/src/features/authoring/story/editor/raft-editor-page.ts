@@ -203,4 +203,7 @@ declare global {
   interface HTMLElementTagNameMap {
     "raft-editor-page": RaftEditorPage;
   }
+  interface HTMLElementEventMap {
+    "raft-watch": CustomEvent<Recording>;
+  }
 }

@@ -1,0 +1,150 @@
+/** The strip with a graded run's totals, limits and verdict. It also pauses the run at the end of its test. */
+import { html, nothing } from "lit";
+import words from "../../../../src/text/en/score.json" with { type: "json" };
+import type { Figure, GradedRun, Moment, Totals } from "../../../pkg/raftarium.js";
+import { count, seconds } from "../../base/text/names.js";
+import { say } from "../../base/text/say.js";
+import { definePart } from "../../cluster/ui/define.js";
+import { Part } from "../../cluster/ui/part.js";
+import { shared } from "../../cluster/ui/styles/shared.css.js";
+import type { Flow } from "../../model/core/pace.js";
+import type { Frame } from "../../model/core/session.js";
+import { shownGraded } from "../../model/core/shown.js";
+import { tiers } from "./course.css.js";
+import { layout } from "./score.css.js";
+import { isOver, nextRedirect, totalsAt, wayBack } from "./score.js";
+
+const FIGURES: readonly Figure[] = ["total_msgs", "failures", "duplicates", "median_latency"];
+
+export class RaftScore extends Part {
+  static override readonly draws = ["shown", "branches", "graded"] as const;
+  static override styles = [shared, tiers, layout];
+
+  /** The flow that stops time at the end of the test, while that end is ahead. */
+  #stop: Flow | undefined;
+
+  static define(): void {
+    definePart("raft-score", RaftScore);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#removeStop();
+  }
+
+  drawFrame(): void {
+    const { state, frame, pace } = this.controller;
+    const graded = shownGraded(state);
+    if (!graded || !frame) {
+      this.#removeStop();
+    } else if (!this.#stop && frame.nowUs < graded.end.at_us) {
+      this.#stop = this.#stopAtEnd(graded);
+      pace.add(this.#stop);
+    }
+  }
+
+  #stopAtEnd(graded: GradedRun): Flow {
+    const { controller } = this;
+    return {
+      isIdle: true,
+      after: (us) => Math.max(us, graded.end.at_us),
+      observe: (frame) => {
+        if (frame.nowUs >= graded.end.at_us && isOver(graded, momentOf(frame))) {
+          this.#removeStop();
+          controller.pace.continueAs({ kind: "ended" });
+        }
+      },
+      ended: () => {
+        this.#stop = undefined;
+      },
+    };
+  }
+
+  #removeStop(): void {
+    if (this.#stop) {
+      this.controller.pace.remove(this.#stop);
+    }
+  }
+
+  override render() {
+    const { state } = this.controller;
+    const { graded, shown } = state;
+    if (!graded) {
+      return nothing;
+    }
+    const now = shown.frame ? momentOf(shown.frame) : { events: 0, at_us: 0 };
+    const isChanged = state.branches !== undefined && !shownGraded(state);
+    const hasVerdict = !isChanged && isOver(graded, now);
+    const totals = totalsAt(graded, now);
+    return html`<section aria-label=${words.score}>
+      <header>
+        <p role="status" class=${hasVerdict ? graded.row.standing : ""}>
+          ${isChanged ? words.changed : headline(graded, hasVerdict)}
+        </p>
+        ${isChanged ? this.#backButton(graded) : this.#seekButtons(graded, now)}
+      </header>
+      <dl class=${isChanged ? "void" : ""}>
+        ${FIGURES.map((figure) => figureOf(graded, figure, totals, hasVerdict))}
+        <div><dt>${words.redirects}</dt><dd class="value">${count(totals.redirects)}</dd></div>
+      </dl>
+      ${hasVerdict ? graded.row.remarks.map((remark) => html`<p class="remark" lang="en">${remark}</p>`) : nothing}
+    </section>`;
+  }
+
+  #backButton(graded: GradedRun) {
+    const goBack = () => {
+      const { state, time } = this.controller;
+      if (state.branches) {
+        time.seek(wayBack(graded, state.branches));
+      }
+    };
+    return html`<button class="primary" @click=${goBack}>${words.back}</button>`;
+  }
+
+  /** The buttons are never `disabled`, because a press would then lose the focus. */
+  #seekButtons(graded: GradedRun, now: Moment) {
+    const { controller } = this;
+    const redirect = nextRedirect(graded, now);
+    const toRedirect = () => redirect !== undefined && controller.goTo(redirect);
+    const toEnd = () => controller.time.seek({ to: { moment: graded.end } });
+    return html`<button aria-disabled=${redirect === undefined} @click=${toRedirect}>${words.next_redirect}</button>
+      <button @click=${toEnd}>${words.to_the_end}</button>`;
+  }
+}
+
+function momentOf({ view }: Frame): Moment {
+  return { events: view.events, at_us: view.now_us };
+}
+
+function headline({ row, recording, end }: GradedRun, hasVerdict: boolean): string {
+  const names = { title: row.file, seed: String(recording.seed) };
+  if (!hasVerdict) {
+    return say(words.running, { ...names, end: seconds(end.at_us) });
+  }
+  return row.standing === "passed" ? say(words.passed, names) : say(words.failed, names);
+}
+
+function figureOf(graded: GradedRun, figure: Figure, totals: Totals, hasVerdict: boolean) {
+  const isLatency = figure === "median_latency";
+  const withUnit = (value: string) => (isLatency ? say(words.milliseconds, { value }) : value);
+  const latencyUs = totals.median_latency_us;
+  const latency = latencyUs === undefined ? "-" : withUnit((latencyUs / 1000).toFixed(3));
+  const tier = hasVerdict && graded.row.cells.find((cell) => cell.figure === figure)?.tier;
+  const limits = graded.limits.filter((limit) => limit.figure === figure);
+  return html`<div>
+    <dt>${words.figures[figure]}</dt>
+    <dd>
+      <span class="value">${isLatency ? latency : count(totals[figure])}</span>
+      ${tier ? html`<span class="tier ${tier}">${words.tiers[tier]}</span>` : nothing}
+    </dd>
+    <dd class="limits">
+      ${limits.map(({ tier, below }) => html`<span>${say(words.limit, { tier: words.tiers[tier], below: withUnit(String(Number(below))) })}</span> `)}
+    </dd>
+  </div>`;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "raft-score": RaftScore;
+  }
+}
