@@ -25,3 +25,5 @@ mod stories;
 mod summaries;
 #[cfg(feature = "cli")]
 mod tables;
+#[cfg(feature = "cli")]
+mod traces;

@@ -193,6 +193,10 @@ test("the site opens a built-in test by its link, and keeps that link until the 
   await expect(strip(cluster).getByRole("status")).toContainText("crash-leaders");
   await page.goForward();
   await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
+  await page.getByRole("link", { name: "Learn" }).click();
+  await expect(strip(cluster)).toHaveCount(0);
+  await page.getByRole("link", { name: "Laboratory" }).first().click();
+  await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
   await goTo(cluster, 6_000_000);
   await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
   await expect(page).not.toHaveURL(/#course/);

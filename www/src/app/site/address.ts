@@ -179,15 +179,16 @@ export class AddressBar {
   }
 
   leaving(): void {
-    // Pending changes to the old world belong to the current history entry.
-    const isInSameSection = sectionOf(location) === document.body.dataset.section;
-    if (this.#planned && isInSameSection && this.#mode !== "opening" && !this.#awaitsLesson) {
-      this.#write();
-    }
     // The test of an address opens only after its grading.
     const { source } = this.#cluster.controller;
-    const isAddressed = source === location.hash && linkedTestName(source) !== undefined;
-    this.#next = this.#mode === "opening" || isAddressed ? "replaceState" : "pushState";
+    const isAddressedTest = source === location.hash && linkedTestName(source) !== undefined;
+    const isOpening = this.#mode === "opening" || isAddressedTest;
+    // Pending changes to the old world belong to the current history entry.
+    const isInSameSection = sectionOf(location) === document.body.dataset.section;
+    if (this.#planned && isInSameSection && !isOpening && !this.#awaitsLesson) {
+      this.#write();
+    }
+    this.#next = isOpening ? "replaceState" : "pushState";
   }
 
   stateChanged(before: State, after: State): void {

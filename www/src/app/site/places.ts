@@ -13,6 +13,7 @@
  * does leaving an author's lesson or an exercise. The other sections only hide the element, and change no state.
  */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
+import { shownGraded } from "../../model/core/shown.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import { isChangedBefore, narrationSeed } from "../../model/core/time/captions.js";
 import type { SharedRun } from "../../model/core/time/shared-run.js";
@@ -50,7 +51,9 @@ export class Places {
     }
     if (section === "learn" && !this.#hasGuide) {
       const link = sharing.address();
-      this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());
+      const moment = link?.whole ? link.fragment : run?.look((world) => world.tree());
+      // Only its source gives a graded run its score.
+      this.#run = shownGraded(state) ? state.source : moment;
       this.#sharedRun = state.sharedRun;
       this.#lesson = undefined;
     }

@@ -16,7 +16,6 @@ import type { EventFilter } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
 import { rowText } from "../../model/core/time/trace-text.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { courseJson, courseJsonStyle, messageAt } from "../panels/course-json.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
 import { repeat } from "../ui/repeat.js";
@@ -25,6 +24,7 @@ import { momentStyle } from "../ui/styles/moments.css.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { catchUpAdvice, catchUpText } from "./catch-up.js";
+import { courseJson, courseJsonStyle, messageAt } from "./course-json.js";
 
 /**
  * The view “Everything” lists at most `LISTED_MAX` trace events. It examines only the newest
