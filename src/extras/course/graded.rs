@@ -158,7 +158,7 @@ impl Grading {
             final_totals,
             limits: self.limits.clone(),
             row: line.row(),
-            messages: transcript.map(|it| it.messages).unwrap_or_default(),
+            messages: transcript.map_or_default(|it| it.messages),
             built_in: self.built_in.clone(),
         }
     }
