@@ -112,6 +112,9 @@ impl Rehearsal {
                 reason = violation.text().capital()
             );
         }
+        if self.world().scenario().by_hand {
+            return sentence!(step_after_moves, step);
+        }
         match awaited.on {
             Some(on) if awaited.at_us.is_none_or(|at_us| at_us <= until_us) => {
                 let event = event_as_written(on, awaited);

@@ -18,10 +18,11 @@ export const PARTS = [
   "form",
   "network",
   "guide",
+  "score",
 ] as const;
 export type PartName = (typeof PARTS)[number];
 
-/** The parts of the full laboratory, which are all parts except the guide. */
+/** The parts of the full laboratory, which are all parts except the guide and the score. */
 export const LABORATORY: readonly PartName[] = [
   "ring",
   "logs",
