@@ -39,3 +39,21 @@ fn saved_options_apply_unless_the_command_gives_others() {
         assert_eq!(program::stdout(&output), expected, "{more}");
     }
 }
+
+#[test]
+fn answers_that_name_their_cluster_and_goals_apply_only_to_that_exercise() {
+    let grade = |exercise: &str| {
+        let command = "grade class.zip form.csv list.csv --answers ../0.11.0/answers.json --into Points --exercise";
+        let arguments: Vec<&str> = command.split(' ').chain([exercise]).collect();
+        program::raftarium_in(FOLDER, &arguments)
+    };
+    let read = |name| fs::read_to_string(Path::new(FOLDER).join(name)).expect("it is there");
+    assert_eq!(program::stdout(&grade("exercise.json")), read("points.csv"));
+
+    let namesake = concat!(env!("CARGO_TARGET_TMPDIR"), "/namesake-exercise.json");
+    let smaller = read("exercise.json").replace(r#""replicas":5"#, r#""replicas":3"#);
+    fs::write(namesake, smaller).expect("it can be written");
+    let refused = grade(namesake);
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(program::stderr(&refused).contains("“cluster”"));
+}

@@ -37,6 +37,8 @@ pub(super) struct Entry {
     pub(super) name: String,
     /// True if `name` comes from a field for names, and is not just the best label that there is.
     pub(super) has_name: bool,
+    /// True if the entry has only codes, and `name` is the student number that they were made with.
+    pub(super) is_nameless: bool,
     /// The text that identifies the student in printed results: the name, and details such as the student number.
     pub(super) label: String,
     /// The text in which a student's name, address or login is looked for. A slash separates its parts.

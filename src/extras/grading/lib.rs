@@ -23,6 +23,7 @@ mod entry;
 mod files;
 mod folders;
 mod gradebook;
+mod identity;
 mod lines;
 mod list;
 mod marker;
@@ -49,6 +50,7 @@ use self::class::Class;
 use self::earlier::Earlier;
 use self::files::Documents;
 pub use self::files::{FILES_MAX, bytes_max};
+pub use self::identity::ExerciseIdentity;
 pub use self::matching::ANSWERS_BYTES_MAX;
 use self::matching::Answers;
 pub use self::options::GradingOptions;
@@ -89,6 +91,17 @@ impl Grading {
         })
     }
 
+    /// Returns the fields by which a file of answers names this exercise.
+    pub fn identity(&self) -> ExerciseIdentity {
+        ExerciseIdentity::of(self.replayer.exercise())
+    }
+
+    /// True if the text of a file of answers names another exercise. [`prepare`](Self::prepare) refuses such a file.
+    pub fn is_of_other_exercise(&self, answers: &str) -> bool {
+        let identity = serde_json::from_str::<ExerciseIdentity>(answers);
+        identity.is_ok_and(|identity| identity.objection(self.replayer.exercise()).is_some())
+    }
+
     /// Adds a text file, a `.docx` or `.odt` document, an `.xlsx` workbook, or a zip archive. `in_folder` is true if the teacher
     /// selected a folder that contains the file, and false if they selected the file itself.
     ///
@@ -111,7 +124,7 @@ impl Grading {
     pub fn prepare(&mut self, mut options: GradingOptions) -> Result<usize, ScenarioError> {
         let exercise = self.replayer.exercise();
         let answers = match &options.answers {
-            Some(text) => Answers::read(text, &exercise.title)?,
+            Some(text) => Answers::read(text, exercise)?,
             None => Answers::default(),
         };
         let saved = answers.complete(&mut options)?;

@@ -55,6 +55,27 @@ pub(super) fn read(lines: &[Line]) -> List {
     List { entries, headings }
 }
 
+/// Returns an entry for each code, unless the text has a name. A title such as “Homework codes” is none.
+pub(super) fn of_bare_codes(lines: &[Line]) -> Option<List> {
+    let (mut entries, mut headings) = (Vec::new(), Vec::new());
+    for line in lines {
+        if has_no_name(line) {
+            let entry =
+                |code: &String| line_entry(String::new(), line.words.clone(), vec![code.clone()]);
+            entries.extend(line.codes.iter().map(entry));
+        } else if line.codes.is_empty()
+            && words(&line.words)
+                .iter()
+                .all(|word| is_among(word, TITLE_WORDS))
+        {
+            headings.push(line.label());
+        } else {
+            return None;
+        }
+    }
+    Some(List { entries, headings })
+}
+
 fn is_title(line: &Line, is_first: bool) -> bool {
     let mut cells = line
         .words

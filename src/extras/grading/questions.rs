@@ -64,6 +64,7 @@ impl GradingQuestion {
 fn reason(doubt: Doubt) -> String {
     match doubt {
         Doubt::Unknown => "not found in the table".into(),
+        Doubt::Nameless => "there is no name, and a code with this number may be a copy".into(),
         Doubt::SimilarName => "not found in the table, which has a similar name".into(),
         Doubt::Namesakes => "this fits more than one student".into(),
         Doubt::SeveralSenders => "another submission has this name, but another identifier".into(),

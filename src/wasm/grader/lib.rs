@@ -8,7 +8,9 @@
 #![expect(clippy::missing_errors_doc, reason = "every error is a `GradingError`")]
 
 use js_sys::{Error, JSON, Reflect};
-use raftarium_grading::{Grading, GradingReport, ReasonToKeep, ResultsFormat, Sheet};
+use raftarium_grading::{
+    ExerciseIdentity, Grading, GradingReport, ReasonToKeep, ResultsFormat, Sheet,
+};
 use raftarium_runs::lesson::{self, Lesson};
 use raftarium_runs::link;
 use raftarium_sim::scenario::{ScenarioError, from_json_of_size};
@@ -45,6 +47,17 @@ impl ClassGrading {
     pub fn new(exercise: &str) -> Result<Self, JsValue> {
         let grading = Lesson::read(exercise).and_then(|exercise| Grading::new(&exercise));
         grading.map(Self).map_err(exercise_error)
+    }
+
+    /// Returns the fields by which a file of answers names this exercise.
+    pub fn identity(&self) -> Result<Ts<ExerciseIdentity>, JsError> {
+        Ok(Ts::from_rust(&self.0.identity())?)
+    }
+
+    /// True if the text of a file of answers names another exercise.
+    #[wasm_bindgen(js_name = isOfOtherExercise)]
+    pub fn is_of_other_exercise(&self, answers: &str) -> bool {
+        self.0.is_of_other_exercise(answers)
     }
 
     /// Returns the maximum size in bytes of a file with this name.

@@ -1,10 +1,12 @@
 //! Grading a class: the files that come back from students, and the table that goes into the gradebook.
 
+mod bare_codes;
 mod cautions;
 mod columns;
 mod encodings;
 mod exports;
 mod files;
+mod identity;
 mod lists;
 mod matching;
 mod numbers;

@@ -163,15 +163,61 @@ test("saved answers bring their options, and are saved as they were", async ({ p
   const saved = (name: string) =>
     readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url));
   const names = ["exercise.json", "class.zip", "form.csv", "list.csv"];
-  const answers = saved("0.10.0/answers.json");
-  await drop(page, {
-    ...Object.fromEntries(names.map((name) => [name, saved(`answers/${name}`)])),
-    "answers.json": answers,
-  });
-  expect(await savedTable(page)).toBe(
-    String(saved("answers/points.csv")).replace("Points", "Homework 1"),
-  );
-  expect(await savedTable(page, "Save your answers")).toBe(String(answers));
+  for (const version of ["0.10.0", "0.11.0"]) {
+    await page.reload();
+    await drop(page, {
+      ...Object.fromEntries(names.map((name) => [name, saved(`answers/${name}`)])),
+      "answers.json": saved(`${version}/answers.json`),
+    });
+    expect(await savedTable(page)).toBe(
+      String(saved("answers/points.csv")).replace("Points", "Homework 1"),
+    );
+    expect(await savedTable(page, "Save your answers")).toBe(String(saved("0.11.0/answers.json")));
+  }
+});
+
+test("saved answers survive new wording, but not another goal under the same title", async ({
+  page,
+}) => {
+  await page.goto("./#teachers");
+  const quiz = { "quiz.csv": sample("canvas-quiz.csv") };
+  const total = page.getByRole("textbox", { name: "Points", exact: true });
+  await drop(page, { "exercise.json": EXERCISE, ...quiz });
+  await total.fill("7");
+  await total.press("Enter");
+  const answers = { "answers.json": await savedTable(page, "Save your answers") };
+  const edited = JSON.parse(EXERCISE);
+  edited.steps[0].say = "Other words.";
+  await page.reload();
+  await drop(page, { "exercise.json": JSON.stringify(edited), ...quiz, ...answers });
+  await expect(total).toHaveValue("7");
+
+  edited.steps[0].task.goal = { running: 4 };
+  await page.reload();
+  await drop(page, { "exercise.json": JSON.stringify(edited), ...quiz, ...answers });
+  await expect(total).toHaveValue("1");
+  await expect(page.getByRole("alert")).toContainText("“answers.json” was not used");
+});
+
+test("answers in a folder stay a submission, and the page gives their path", async ({ page }) => {
+  await page.goto("./#teachers");
+  const answers = JSON.stringify({ points: {}, options: { points: 7 } });
+  const total = page.getByRole("textbox", { name: "Points", exact: true });
+  await drop(page, { "week 3/answers.json": answers, "quiz.csv": sample("canvas-quiz.csv") });
+  await drop(page, { "exercise.json": EXERCISE });
+  await expect(total).toHaveValue("1");
+  await expect(page.getByRole("alert")).toContainText("“week 3/answers.json”");
+  await drop(page, { "answers.json": answers });
+  await expect(total).toHaveValue("7");
+  await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("an exercise's file replaces the pasted link", async ({ page }) => {
+  await page.goto("./#teachers");
+  const link = page.getByLabel("Or paste its link");
+  await link.fill("#exercise.1.old");
+  await drop(page, { "exercise.json": EXERCISE });
+  await expect(link).toHaveValue("");
 });
 
 test("answers for another exercise are refused at once, whatever was dropped first", async ({

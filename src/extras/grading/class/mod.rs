@@ -1,5 +1,6 @@
 //! Reads all files as one class: decides which are tables, lists or students' own files, and matches their entries.
 
+mod bare;
 mod garbled;
 mod sheets;
 mod source;
@@ -70,6 +71,7 @@ impl Class {
                 .extend(cause.map(|cause| format!("{} was not used: {cause}.", document.title())));
             cause.is_none()
         });
+        let bare = class.take_bare_lists(&mut others, &matcher, answers, exercise);
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
         garbled::refuse_lists(documents, &files, &matcher)?;
         class.keep_positions_from_forms(options);
@@ -77,6 +79,7 @@ impl Class {
         let (matcher, mut submissions) = class.match_tables(exercise, &evidence, &paths);
         let others = lines.into_iter().chain(folders::read(&files, &matcher));
         submissions.extend(others.map(|entry| completed(entry, exercise)));
+        submissions.extend(bare);
         class.matched = matcher.finish(submissions, answers);
         if class.codes().next().is_none() {
             let place = match (&options.code, documents) {

@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use raftarium_input::by_hand;
+use raftarium_runs::lesson::Lesson;
 use raftarium_sim::scenario::ScenarioError;
 use raftarium_text::printable::printed;
+use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::roster::{Doubt, Match};
 use super::{Matched, Matcher, Student};
-use crate::GradingOptions;
 use crate::entry::Entry;
 use crate::files::without_extension;
 use crate::lines::is_lost;
 use crate::points::Points;
+use crate::{ExerciseIdentity, GradingOptions};
 
 /// The teacher's decisions, which take precedence over the rule and the replay.
 #[derive(Debug, Default)]
@@ -30,14 +32,15 @@ pub(crate) struct Answers {
 pub const ANSWERS_BYTES_MAX: usize = 1 << 18;
 
 impl Answers {
-    /// Reads the answers for the exercise with this title.
-    pub(crate) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
+    /// Reads the answers for an exercise.
+    pub(crate) fn read(text: &str, exercise: &Lesson) -> Result<Self, ScenarioError> {
         let invalid = |reason: String| ScenarioError::new("answers", printed(&reason));
         let strict = by_hand(text);
         let file = serde_json::from_str(strict.as_deref().unwrap_or(text));
         let file: Value = file.map_err(|error| invalid(error.to_string()))?;
         let is_known = |(field, value): (&String, &Value)| match &**field {
-            "exercise" => value.is_string(),
+            "exercise" | "cluster" => value.is_string(),
+            "goals" => value.is_array(),
             "submissions" | "points" | "options" => value.is_object(),
             _ => false,
         };
@@ -45,12 +48,12 @@ impl Answers {
             .as_object()
             .is_some_and(|fields| fields.iter().all(is_known))
         {
-            return Err(invalid("the file may have only the objects “submissions”, “points” and “options”, and the text “exercise”".into()));
+            return Err(invalid("the file may have only the objects “submissions”, “points” and “options”, the texts “exercise” and “cluster”, and the list “goals”".into()));
         }
-        if let Some(other) = file["exercise"].as_str().filter(|other| *other != title) {
-            return Err(invalid(format!(
-                "these answers are for the exercise “{other}”"
-            )));
+        let identity = ExerciseIdentity::deserialize(&file)
+            .map_err(|error| invalid(format!("“goals”: {error}")))?;
+        if let Some(reason) = identity.objection(exercise) {
+            return Err(invalid(reason));
         }
         let mut answers = Self {
             options: file["options"].as_object().cloned().unwrap_or_default(),
@@ -75,6 +78,15 @@ impl Answers {
             answers.points.push((key.clone(), points));
         }
         Ok(answers)
+    }
+
+    /// True if the teacher has chosen the owners of the file with this path, or of a folder above it.
+    pub(crate) fn has_owners_for(&self, path: &str) -> bool {
+        let folders = path.match_indices('/').map(|(at, _)| &path[..at]);
+        folders.chain([path]).any(|name| {
+            let mut keys = self.owners.iter().map(|(key, _)| key.trim_end_matches('/'));
+            keys.any(|key| position_of(key, &[name]).is_some())
+        })
     }
 
     /// Gives each option that is not set its saved value. Returns the names of those options.

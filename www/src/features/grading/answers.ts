@@ -1,13 +1,11 @@
 /** The teacher's answers, in the form of the file that `raftarium grade --answers` reads. */
 
-import type { GradingOptions } from "../../../pkg/grader.js";
+import type { ExerciseIdentity, GradingOptions } from "../../../pkg/grader.js";
 import { errorText } from "../../base/wasm/errors.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { fileText, lossyText } from "../../model/core/file-text.js";
 
-export interface Answers {
-  /** The title of the exercise. */
-  readonly exercise?: string;
+export interface Answers extends ExerciseIdentity {
   /** The owners of each submission. A submission that names itself gets a row of its own. */
   readonly submissions: Readonly<Record<string, readonly string[]>>;
   readonly points: Readonly<Record<string, number>>;
@@ -37,8 +35,8 @@ export function hasInput({ answers, options }: Work): boolean {
   );
 }
 
-export function answersText(exercise: string, { answers, options }: Work): string {
-  return `${JSON.stringify({ exercise, ...answers, options }, undefined, 2)}\n`;
+export function answersText(identity: ExerciseIdentity, { answers, options }: Work): string {
+  return `${JSON.stringify({ ...identity, ...answers, options }, undefined, 2)}\n`;
 }
 
 /** Sets the owners of a submission. `undefined` withdraws the answer. */
@@ -79,25 +77,41 @@ export type FoundAnswers = NonNullable<Awaited<ReturnType<typeof findAnswers>>>;
 
 /** Returns the file of answers among some files. One in a folder is ignored, because it may be a student's. */
 export async function findAnswers(files: readonly NamedFile[]) {
-  for (const named of files.filter(({ name }) => /^[^/]*\.json$/i.test(name))) {
-    try {
-      const answers: AnswersFile = JSON.parse(
-        await lossyText(named.file.slice(0, ANSWERS_BYTES_MAX)),
+  for (const named of files.filter(({ name }) => !name.includes("/"))) {
+    const answers = await answersIn(named);
+    if (answers) {
+      return await fileText(named.file).then(
+        () => ({ named, answers, problem: undefined }),
+        (error) => ({ named, answers: {} as AnswersFile, problem: errorText(error) }),
       );
-      if (
-        typeof (answers.submissions ?? answers.points ?? (answers.exercise && answers.options)) ===
-        "object"
-      ) {
-        return await fileText(named.file).then(
-          () => ({ named, answers, problem: undefined }),
-          (error) => ({ named, answers: {} as AnswersFile, problem: errorText(error) }),
-        );
-      }
-    } catch {
-      // The file is a submission, and is listed as one.
     }
   }
   return undefined;
+}
+
+/** Returns the files of answers that `findAnswers` ignores. */
+export async function answersInFolders(files: readonly NamedFile[]): Promise<NamedFile[]> {
+  const found: NamedFile[] = [];
+  for (const named of files.filter(({ name }) => name.includes("/"))) {
+    if (await answersIn(named)) {
+      found.push(named);
+    }
+  }
+  return found;
+}
+
+async function answersIn({ name, file }: NamedFile): Promise<AnswersFile | undefined> {
+  if (!/\.json$/i.test(name)) {
+    return undefined;
+  }
+  try {
+    const answers: AnswersFile = JSON.parse(await lossyText(file.slice(0, ANSWERS_BYTES_MAX)));
+    const content = answers.submissions ?? answers.points ?? (answers.exercise && answers.options);
+    return typeof content === "object" ? answers : undefined;
+  } catch {
+    // The file is a submission, and is listed as one.
+    return undefined;
+  }
 }
 
 function without<T>(record: Readonly<Record<string, T>>, keys: readonly string[]) {

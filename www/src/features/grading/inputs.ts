@@ -1,6 +1,6 @@
 /** Sorts the files that a teacher drops into the exercise and the students' submissions. */
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import { ClassGrading } from "../../../pkg/grader.js";
+import { ClassGrading, type ExerciseIdentity } from "../../../pkg/grader.js";
 import { readLesson } from "../../../pkg/raftarium.js";
 import { counted, say } from "../../base/text/say.js";
 import { enterCore, loadCore } from "../../base/wasm/load.js";
@@ -13,6 +13,7 @@ export interface Exercise {
   /** The text of the exercise's file, or its link. */
   readonly text: string;
   readonly title: string;
+  readonly identity: ExerciseIdentity;
   /**
    * A description of the exercise: the number of tasks, and whether each student has their own
    * cluster.
@@ -27,12 +28,28 @@ const EXERCISE_BYTES_MAX = 4 << 20;
 export async function readExercise(given: string): Promise<Exercise> {
   await Promise.all([loadCore(), GRADER.load()]);
   const text = given.trim();
-  GRADER.enter(() => new ClassGrading(text).free());
+  const identity = withGrading(text, (grading) => grading.identity());
   const { title, steps, own_seed } = enterCore(() => readLesson(text));
   const graded = steps.filter(({ task }) => task && !task.guess && !task.decide);
   const tasks = counted(words.exercise_tasks, graded.length);
   const about = own_seed ? say(words.exercise_own, { tasks }) : say(words.exercise_same, { tasks });
-  return { text, title, about };
+  return { text, title, identity, about };
+}
+
+/** True if the contents of a file of answers name another exercise. */
+export function isOfOtherExercise(answers: object, { text }: Exercise): boolean {
+  return withGrading(text, (grading) => grading.isOfOtherExercise(JSON.stringify(answers)));
+}
+
+function withGrading<T>(exercise: string, use: (grading: ClassGrading) => T): T {
+  return GRADER.enter(() => {
+    const grading = new ClassGrading(exercise);
+    try {
+      return use(grading);
+    } finally {
+      grading.free();
+    }
+  });
 }
 
 /** Returns the text of a file that is meant as the exercise. */

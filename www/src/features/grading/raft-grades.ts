@@ -6,7 +6,7 @@
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
-import type { GradingOptions, GradingReport } from "../../../pkg/grader.js";
+import type { ExerciseIdentity, GradingOptions, GradingReport } from "../../../pkg/grader.js";
 import { count, counted, say } from "../../base/text/say.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { download } from "../../cluster/ui/files/download.js";
@@ -43,6 +43,7 @@ export class RaftGrades extends anyLanguage(LitElement) {
   declare busy: boolean;
   /** The start of the saved files' names. */
   declare fileName: string;
+  declare identity: ExerciseIdentity;
   declare private onlyReview: boolean;
   declare private said: string | undefined;
   /** True while the teacher is asked whether to save the table despite open questions. */
@@ -217,7 +218,7 @@ export class RaftGrades extends anyLanguage(LitElement) {
       return;
     }
     if (file === "answers") {
-      const text = answersText(this.results.report.exercise, this);
+      const text = answersText(this.identity, this);
       this.said = download("answers.json", "application/json", text);
     } else {
       const name = `${this.fileName}${file === "gradebook" ? "points" : "details"}.csv`;

@@ -17,6 +17,7 @@ import { fragmentOf } from "../guide/exercise/exercise.js";
 import { type Addition, additionList, withFiles } from "./additions.js";
 import {
   type Answers,
+  answersInFolders,
   type FoundAnswers,
   findAnswers,
   hasInput,
@@ -26,7 +27,13 @@ import {
 } from "./answers.js";
 import { GRADER_MODULE } from "./grader.js";
 import { inputs } from "./grading.css.js";
-import { type Exercise, exerciseText, findExercise, readExercise } from "./inputs.js";
+import {
+  type Exercise,
+  exerciseText,
+  findExercise,
+  isOfOtherExercise,
+  readExercise,
+} from "./inputs.js";
 import type { JOBS, Progress, Refusal, Results } from "./jobs.js";
 import { room } from "./teachers.css.js";
 import WorkerFile from "./worker.js?worker";
@@ -72,6 +79,8 @@ export class RaftGrading extends anyLanguage(LitElement) {
   #desk = emptyDesk();
   /** The files of answers that wait for an exercise. */
   readonly #dropped: FoundAnswers[] = [];
+  /** The files of answers that came in a folder, until the teacher drops one by itself. */
+  #inFolders: NamedFile[] = [];
   #filesVersion = 0;
   /** The number of the latest grading. The results of earlier ones are dropped. */
   #turn = 0;
@@ -111,12 +120,14 @@ export class RaftGrading extends anyLanguage(LitElement) {
       (await findExercise(files.filter(isLoose))) ??
       (this.exercise ? undefined : await findExercise(files));
     const saved = await findAnswers(files);
+    const inFolders = await answersInFolders(files);
+    this.#inFolders = saved ? [] : [...this.#inFolders, ...inFolders];
     const { additions, notice } = withFiles(
       this.additions,
       files.filter((named) => !isLoose(named) || (named !== exercise && named !== saved?.named)),
     );
     this.additions = additions;
-    const putAside = exercise && (await this.#readExercise(exerciseText(exercise.file)));
+    const putAside = exercise && (await this.#readFile(exercise));
     if (saved) {
       this.#dropped.push(saved);
       this.requestUpdate();
@@ -126,11 +137,17 @@ export class RaftGrading extends anyLanguage(LitElement) {
 
   /** Applies the dropped answers, once there is an exercise. Returns a notice for each file of another exercise. */
   #useAnswers(): string[] {
+    const { exercise } = this;
+    if (!exercise) {
+      return [];
+    }
     const notices: string[] = [];
-    for (const { named, answers } of this.exercise ? this.#dropped.splice(0) : []) {
-      const title = answers.exercise;
-      if (typeof title === "string" && title !== this.#desk.title) {
-        notices.push(say(words.answers_of_other, { name: named.name, title }));
+    for (const { named, answers } of this.#dropped.splice(0)) {
+      if (isOfOtherExercise(answers, exercise)) {
+        const title = answers.exercise ?? exercise.title;
+        const sentence =
+          title === exercise.title ? words.answers_of_namesake : words.answers_of_other;
+        notices.push(say(sentence, { name: named.name, title }));
       } else {
         this.#desk.work = merged(this.#desk.work, answers);
       }
@@ -140,12 +157,15 @@ export class RaftGrading extends anyLanguage(LitElement) {
 
   override render() {
     const { results, progress, problem } = this;
-    const waits = !this.exercise && this.#files().length + this.#dropped.length > 0;
+    const files = this.#files();
+    const waits = !this.exercise && files.length + this.#dropped.length > 0;
+    const unused = this.#inFolders.filter((named) => files.includes(named));
     return html`<p class="about">${words.grade_about}</p>
       <div class="cards">${this.#exerciseCard()} ${this.#filesCard()}</div>
       ${progress && !results ? progressBar(progress) : nothing}
       <p class="muted" role="status">${waits ? words.needs_exercise : nothing}</p>
       ${this.notice ? html`<p class="problem" role="alert">${this.notice}</p>` : nothing}
+      ${unused.map(({ name }) => html`<p class="problem" role="alert">${say(words.answers_in_folder, { path: name })}</p>`)}
       ${problem && !results ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
       ${
         results
@@ -155,6 +175,7 @@ export class RaftGrading extends anyLanguage(LitElement) {
               .answers=${this.#desk.work.answers}
               .problem=${problem}
               .busy=${progress !== undefined}
+              .identity=${this.exercise?.identity}
               .fileName=${this.#fileName()}
               @raft-options=${({ detail }: CustomEvent<GradingOptions>) => this.#edit({ options: detail })}
               @raft-answers=${({ detail }: CustomEvent<Answers>) => this.#edit({ answers: detail })}
@@ -175,7 +196,8 @@ export class RaftGrading extends anyLanguage(LitElement) {
 
   #exerciseCard() {
     const { exercise, exerciseProblem } = this;
-    const choose = ([named]: NamedFile[]) => named && this.#setExercise(exerciseText(named.file));
+    const choose = async ([named]: NamedFile[]) =>
+      named && this.#start(await this.#readFile(named));
     const paste = ({ target }: Event) => this.#setExercise((target as HTMLInputElement).value);
     return html`<section class="card" aria-labelledby="exercise">
       <h3 id="exercise">${step(1, exercise !== undefined)} ${words.exercise}</h3>
@@ -214,8 +236,17 @@ export class RaftGrading extends anyLanguage(LitElement) {
     this.#start();
   }
 
-  async #setExercise(given: string | Promise<string>): Promise<void> {
-    this.#start(await this.#readExercise(given));
+  async #setExercise(link: string): Promise<void> {
+    this.#start(await this.#readExercise(link));
+  }
+
+  /** Reads the exercise from a file, which replaces any pasted link. */
+  #readFile({ file }: NamedFile): Promise<string | undefined> {
+    const link = this.renderRoot?.querySelector<HTMLInputElement>("[name=link]");
+    if (link) {
+      link.value = "";
+    }
+    return this.#readExercise(exerciseText(file));
   }
 
   /** Returns a notice if the teacher's input for the previous exercise is put aside. */

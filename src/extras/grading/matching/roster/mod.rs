@@ -38,6 +38,8 @@ enum By {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Doubt {
     Unknown,
+    /// Only the number of the code points to a student.
+    Nameless,
     SimilarName,
     Namesakes,
     /// Several people have handed in under the name of one student.
@@ -159,6 +161,9 @@ impl Roster {
 
     /// Applies the rule to a submission.
     pub(super) fn find(&self, entry: &Entry) -> Result<Match, Doubt> {
+        if entry.is_nameless {
+            return Err(Doubt::Nameless);
+        }
         let found = self.find_as_written(entry);
         match entry.number.without_dates().filter(|_| entry.is_file()) {
             Some(number) => {
