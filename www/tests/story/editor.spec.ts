@@ -86,6 +86,32 @@ test("on a dark phone, the editor changes a table and opens it in the laboratory
   await expect(page).toHaveURL(/#run\./);
 });
 
+test("a link with questions shows its figure first, and offers no answers", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  // The driver loads the core, which makes the links.
+  new Driver();
+  const withAnswers = page.getByLabel("With answers");
+  await page.goto(`./#${storyLink(`${STORY}\n? entry 1 is committed\nB restarts`)}`);
+  await expect(page.locator("raft-story")).toBeInViewport({ ratio: 0.5 });
+  await expect(field(page)).toBeHidden();
+
+  const quiz = "# quiz\n# From 2024\na: 1 1\nb: 1\nc: 1";
+  await page.goto(`./#${storyLink(quiz)}`);
+  await press(page, "Show the text, and edit it");
+  await expect(field(page)).toBeFocused();
+  await expect(withAnswers).toBeHidden();
+  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "SVG file")]);
+  expect(file.suggestedFilename()).toBe("logs.svg");
+  await field(page).fill(`${quiz} 1`);
+  await expect(withAnswers).toBeVisible();
+});
+
+test("a draft is named by its title, and not by its options", async ({ page }) => {
+  await page.goto("./#story");
+  await field(page).fill("# quiz\n# From 2024\na: 1");
+  await expect(page.locator('option[value^="# quiz"]')).toHaveText("From 2024");
+});
+
 test("a quiz stays a quiz in its tag, in its link, and after an edit in the figure", async ({
   page,
 }) => {

@@ -17,6 +17,12 @@ export const editorStyle = css`
   .result {
     font-size: 1rem;
   }
+  .received .result {
+    order: -1;
+  }
+  .folded :is(.source, .take-away) {
+    display: none;
+  }
   .result[inert] {
     opacity: 0.45;
   }
@@ -166,10 +172,10 @@ export const editorStyle = css`
     text-align: start;
   }
   @container (width >= 48rem) {
-    .sides {
+    .sides:not(.folded) {
       grid-template: auto 1fr / minmax(0, 3fr) minmax(0, 5fr);
     }
-    .result {
+    .sides:not(.folded) .result {
       grid-area: 1 / 2 / 3;
     }
     .field {

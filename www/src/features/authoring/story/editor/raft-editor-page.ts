@@ -12,6 +12,7 @@ import { type Recording, STORY_CORE, storyLink } from "../../../../base/wasm/sto
 import { anyLanguage } from "../../../../cluster/ui/any-language.js";
 import { manual } from "../../../../cluster/ui/manual.js";
 import { palette, shared } from "../../../../cluster/ui/styles/shared.css.js";
+import { attributesIn } from "../../first-line.js";
 import { PAPER_FIGURES } from "../../logs/examples.js";
 import { figureIn, figureInFile } from "../link.js";
 import { translatedExample } from "./captions.js";
@@ -79,6 +80,8 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   /** The reason why the address could not be opened. */
   declare private failure: string | undefined;
   readonly #drafts = new Drafts();
+  /** The text that a link has brought, unless it is one of the author's drafts. */
+  #received: string | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
   /** `STORY_CORE` must be loaded. */
@@ -111,7 +114,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
         <h2>${words.title}</h2>
         <p class="muted">${words.about}${space()}${manual("stories", words.manual)}</p>
       </header>
-      <raft-editor form="block" .text=${this.text} .base=${location.href.split(/[?#]/)[0]} .shownAs=${shownAs} .onEdit=${this.#edit} .onStart=${start}>
+      <raft-editor form="block" .text=${this.text} .received=${this.#received} .base=${location.href.split(/[?#]/)[0]} .shownAs=${shownAs} .onEdit=${this.#edit} .onStart=${start}>
         ${warning ? html`<p role="alert">${warning}</p>` : nothing} ${this.#choices()}
       </raft-editor>`;
   }
@@ -175,6 +178,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
       return;
     }
     this.#read(() => figureIn(location.hash).text);
+    this.#received = this.#drafts.all.includes(this.text) ? undefined : this.text;
   }
 
   #read(text: () => string): void {
@@ -194,9 +198,11 @@ function shownAs(text: string): string {
   return translatedExample(text, STORIES);
 }
 
-/** Names a text after its first line. */
+/** Names a text after its first line that is not a line of options. */
 function titled(text: string) {
-  return { title: /[^\s#>].{0,70}/u.exec(shownAs(text))?.[0] ?? "", text };
+  const shown = shownAs(text);
+  const rest = attributesIn(shown).size > 0 ? shown.trimStart().replace(/.*/, "") : shown;
+  return { title: /[^\s#>].{0,70}/u.exec(rest)?.[0] ?? "", text };
 }
 
 declare global {

@@ -45,6 +45,8 @@ export class RaftEditor extends LitElement {
   static override properties = {
     text: { attribute: false },
     form: {},
+    received: { attribute: false },
+    unfolded: { state: true },
     reading: { state: true },
     marked: { state: true },
     status: { state: true },
@@ -56,11 +58,15 @@ export class RaftEditor extends LitElement {
   declare form: Form;
   /** The address of the site. An embedded cluster has none, and so offers no link. */
   declare base: string | undefined;
+  /** The text of a link from another author. Its reader comes for the figure. */
+  declare received: string | undefined;
   declare onEdit: (text: string, isRewritten?: boolean) => void;
   /** Opens a table's cluster in the laboratory. */
   declare onStart: ((cluster: Recording) => void) | undefined;
   /** Returns a story in the reader's language, with the same lines. An edit begins from that text. */
   declare shownAs: ((text: string) => string) | undefined;
+  /** The received text that the reader has asked to see. */
+  declare private unfolded: string | undefined;
   declare private reading: Reading;
   /** The lines of the step that the figure shows. */
   declare private marked: RaftStepDetail | undefined;
@@ -90,6 +96,12 @@ export class RaftEditor extends LitElement {
     return isUnfinished ? undefined : mistake;
   }
 
+  /** True if the reader is meant to answer the figure's questions. The figure itself saves the answers afterwards. */
+  get #asksReader(): boolean {
+    const { text } = this;
+    return text === this.received && (QUESTION.test(text) || attributesIn(text).has("quiz"));
+  }
+
   #shown(text = this.text): string {
     return this.shownAs?.(text) ?? text;
   }
@@ -110,7 +122,14 @@ export class RaftEditor extends LitElement {
   override render() {
     const { table, doubts } = this.reading;
     const mistake = this.#mistake;
-    return html`<div class="sides">
+    // The lines after a question give its answer away.
+    const isFolded = this.#asksReader && this.unfolded !== this.text && !mistake;
+    const looks = classMap({
+      sides: true,
+      received: this.received !== undefined,
+      folded: isFolded,
+    });
+    return html`<div class=${looks}>
       <div class="source">
         <slot></slot>
         <label for="text">${words.text_field}</label>
@@ -122,7 +141,14 @@ export class RaftEditor extends LitElement {
       </div>
       <div class="result" ?inert=${this.#stale !== undefined} @raft-ready=${this.#shareBase}>${this.#figure()}</div>
       <div class="take-away">${this.#takeAway()}</div>
+      ${isFolded ? html`<div><button @click=${this.#unfold}>${words.show_text}</button></div>` : nothing}
     </div>`;
+  }
+
+  async #unfold(): Promise<void> {
+    this.unfolded = this.text;
+    await this.updateComplete;
+    this.#field?.focus();
   }
 
   /** Lets a cluster that continues the figure make links to the site, such as those to exercises. */
@@ -226,7 +252,7 @@ export class RaftEditor extends LitElement {
     return html`<div class="row">
       ${offer(words.svg, (name, svg) => download(`${name}.svg`, "image/svg+xml", svg))}
       ${offer(words.png, savePng)} ${offer(words.copy_png, (_, svg) => copyPng(svg))}
-      <label ?hidden=${!table && !QUESTION.test(text)}><input type="checkbox" checked @change=${choose} />${words.with_answers}</label>
+      <label ?hidden=${this.#asksReader || (!table && !QUESTION.test(text))}><input type="checkbox" checked @change=${choose} />${words.with_answers}</label>
     </div>`;
   }
 
@@ -322,7 +348,7 @@ export class RaftEditor extends LitElement {
     const { table } = this.reading;
     const story = this.renderRoot.querySelector("raft-story");
     await story?.ready;
-    const answers = this.#savesAnswers;
+    const answers = this.#savesAnswers && !this.#asksReader;
     const svg = table ? asSvgText(filePicture(table, answers)) : story?.svg({ answers });
     const name = table ? `logs${answers ? "-answers" : ""}` : "story";
     this.status = svg ? await deliver(name, svg) : words.too_large;
