@@ -12,7 +12,7 @@ import { shared } from "../ui/styles/shared.css.js";
 import { captionFields, captionStyles } from "./caption-fields.js";
 import { type Draft, STEPS_MAX } from "./draft.js";
 import { Embeddings, hasSolution } from "./embeddings.js";
-import { type Outcome, reopen, revise } from "./revise.js";
+import { isTooLongToRevise, type Outcome, reopen, revise } from "./revise.js";
 import { KINDS, type Kind, type Project, Work } from "./work.js";
 
 export { reviseFile } from "./revise.js";
@@ -40,6 +40,8 @@ class RaftEmbedding extends Part {
   /** The run as it was when the dialog was opened, or when it opened a figure. */
   #shown: { embeddings: Embeddings; project: Project; draft?: Draft } | undefined;
   #outcome: Outcome | undefined;
+  /** The result of `isTooLongToRevise` by a figure's link and times. It takes a replay, which typing must not repeat. */
+  readonly #tooLong = new Map<string, boolean>();
 
   static override styles = [
     shared,
@@ -155,6 +157,7 @@ class RaftEmbedding extends Part {
       }
     });
     return html`${this.#poster(redraw)}
+      ${embedding && this.#isTooLong(embedding) ? html`<p class="own">${words.cannot_revise}</p>` : nothing}
       ${original?.content === undefined ? nothing : own}
       ${mayBeStale ? html`<p class="own muted">${words.other_content}</p>` : nothing}
       ${this.#shown?.embeddings.pastedPicture ? html`<p class="own muted">${words.pasted_picture}</p>` : nothing}
@@ -163,6 +166,13 @@ class RaftEmbedding extends Part {
         html`<raft-snippet .controller=${this.controller} .embedding=${embedding}
         .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw}></raft-snippet>`
       }`;
+  }
+
+  #isTooLong(embedding: Embedding): boolean {
+    const key = `${embedding.link} ${embedding.lesson?.steps.map(({ at_us }) => at_us)}`;
+    const isTooLong = this.#tooLong.get(key) ?? isTooLongToRevise(this.controller, embedding);
+    this.#tooLong.set(key, isTooLong);
+    return isTooLong;
   }
 
   /** Renders the button that makes the paused moment the poster. A link's own moment would win over it. */

@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
 import { sourceError } from "../../base/text/failures.js";
 import { joined, say } from "../../base/text/say.js";
-import type { WrittenLesson } from "../../base/text/snippets.js";
+import type { Embedding, WrittenLesson } from "../../base/text/snippets.js";
 import { isLink, openLink } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/core/controller.js";
 import { LAYOUTS } from "../../model/core/state.js";
@@ -54,6 +54,19 @@ export function reopen(controller: Controller, project: Project): void {
     pauseAt(controller, seen.nowUs);
     controller.showAs(project.original?.stageMode ?? controller.state.stageMode);
     choicesIn(controller).pictured ||= project.original?.picture !== undefined;
+  }
+}
+
+/** True if `revise` would refuse the figure of this embedding for the length of its run. */
+export function isTooLongToRevise({ platform }: Controller, embedding: Embedding): boolean {
+  if (!isLink(embedding.link)) {
+    return true;
+  }
+  const trial = RunningWorld.open(platform, embedding.link, undefined);
+  try {
+    return isTooLong(trial, embedding.lesson);
+  } finally {
+    trial.free("");
   }
 }
 
@@ -135,6 +148,12 @@ function checkLimits(trial: RunningWorld, lesson: WrittenLesson | undefined): vo
   if (left_out === "interventions" || left_out === "everything") {
     throw new Error(words.too_large);
   }
+  if (isTooLong(trial, lesson)) {
+    throw new Error(words.too_long);
+  }
+}
+
+function isTooLong(trial: RunningWorld, lesson: WrittenLesson | undefined): boolean {
   const recording = trial.enter((world) => world.recording());
   const timed = [...(recording.interventions ?? []), ...(lesson?.steps ?? [])];
   const untilUs = Math.max(0, ...timed.map(({ at_us = 0 }) => at_us)) + CONSEQUENCES_US;
@@ -145,9 +164,7 @@ function checkLimits(trial: RunningWorld, lesson: WrittenLesson | undefined): vo
     }
     return world.events;
   });
-  if (Math.max(now.events + left, eventsNeeded) > EVENTS_MAX) {
-    throw new Error(words.too_long);
-  }
+  return Math.max(now.events + left, eventsNeeded) > EVENTS_MAX;
 }
 
 /** Returns the end of the last step that a picture may show. From the first task on, it could give an answer away. */
