@@ -1,6 +1,7 @@
 /** The student's side of homework: sheets, student numbers, damaged links, lessons in other pages, and sandboxes. */
 
 import type { Locator, Page } from "@playwright/test";
+import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, openPage, ready, test } from "../cluster.js";
@@ -275,3 +276,31 @@ test("forms work where the sandbox does not allow forms", async ({ page }) => {
     );
   await expect.poll(requests).toBe(1);
 });
+
+test("the form shows the whole key and value of the goal", async ({ page }) => {
+  const task = { goal: { write: "color=dark blue", acknowledged: true }, until_us: 5_000_000 };
+  await openLesson(page, { ...EXERCISE, steps: [{ ...TWO_LEADERS, task }] });
+  const fields = page.getByRole("form", { name: "Ask the cluster" }).getByRole("textbox");
+  await expect(fields.last()).toHaveValue("dark blue");
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: 740 });
+    const hiddenPx = () =>
+      fields.evaluateAll((all) => all.map((field) => field.scrollWidth - field.clientWidth));
+    await expect.poll(hiddenPx).toEqual([0, 0]);
+  }
+});
+
+test(
+  "a pause asks for a next move only while one is left",
+  withLearner((learner) => {
+    const task = { goal: { running: 2 }, until_us: 30_000_000, actions: 2 };
+    learner.controller.open(JSON.stringify({ ...EXERCISE, steps: [{ ...TWO_CRASHES, task }] }));
+    learner.guide.open();
+    learner.watch();
+    learner.play({ crash: { replica: 1 } });
+    expect(learner.feedback).toContain(guideWords.paused);
+    learner.play({ crash: { replica: 2 } });
+    expect(learner.feedback).not.toContain(guideWords.paused);
+    expect(learner.feedback).toContain(guideWords.paused_without_move);
+  }),
+);

@@ -71,8 +71,10 @@ export class RaftGuideBar extends Part {
         align-items: center;
       }
       input {
-        width: 3.5em;
-        min-width: 0;
+        /* Browsers without field-sizing follow the attribute size. */
+        field-sizing: content;
+        min-width: 3.5em;
+        max-width: min(14em, 28cqi);
         min-height: min(2.5rem, 48px);
       }
       button {
@@ -87,6 +89,8 @@ export class RaftGuideBar extends Part {
         font-size: 0.875rem;
       }
       output {
+        /* Beside long fields, it takes a line of its own. */
+        min-width: 3.25em;
         text-align: end;
       }
       .offers {
@@ -374,6 +378,7 @@ export class RaftGuideBar extends Part {
           autocomplete="off"
           spellcheck="false"
           required
+          size=${this.#value.length || 1}
           .value=${this.#value}
           @input=${(event: Event) => {
             this.#typed = true;
@@ -400,7 +405,7 @@ export class RaftGuideBar extends Part {
       this.requestUpdate();
     };
     return html`<input name="key" aria-label=${controls.key} autocomplete="off" autocapitalize="off"
-      spellcheck="false" required .value=${this.#key} @input=${typed} /><b aria-hidden="true">=</b>`;
+      spellcheck="false" required size=${this.#key.length || 1} .value=${this.#key} @input=${typed} /><b aria-hidden="true">=</b>`;
   }
 
   /**

@@ -13,7 +13,8 @@ import { codeField } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState, Task } from "../guide-state.js";
 import { solutionText } from "../moves.js";
-import { lessonText, wrongIn } from "../state.js";
+import { firstPut } from "../next-value.js";
+import { hasForm, lessonText, wrongIn } from "../state.js";
 import { unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 
@@ -102,8 +103,9 @@ export function turn(guide: Guide, state: GuideState) {
   const { rests, phase, notYet, undone, solved, guessed, made, lesson, at } = state;
   const isAstray = notYet !== undefined || undone;
   if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
+    const invitation = isAstray ? words.go_on_or_again : words.paused;
     return html`<div class="turn">
-      <span>${isAstray ? words.go_on_or_again : words.paused}</span>
+      <span>${hasMoveLeft(state) ? invitation : words.paused_without_move}</span>
       ${isAstray && made.length > 0 ? undoButton(guide) : nothing}
       <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
     </div>`;
@@ -112,6 +114,16 @@ export function turn(guide: Guide, state: GuideState) {
   return runs
     ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>`
     : nothing;
+}
+
+/** Requests are not counted, so they remain a move. Every exercise has the form, even if its goal needs no request. */
+function hasMoveLeft(state: GuideState): boolean {
+  const task = state.lesson.steps[state.at]?.task;
+  if (task?.actions === undefined || state.used < task.actions) {
+    return true;
+  }
+  const usesForm = state.exercise ? firstPut(task) !== undefined : hasForm(state);
+  return usesForm || task.offers.some((offer) => "request" in offer.do);
 }
 
 /** Renders “Undo” after an answer in “Be a replica”, and in a lost exercise, whose big button has other uses. */
