@@ -364,6 +364,7 @@ test("a mistake is named by its field, and a copied link is confirmed in the dia
     ["Text for students", ""],
     ["Text for students", "x".repeat(20_000)],
     ["Put", "y"],
+    ["Put", "y="],
     ["Time limit (simulated seconds)", "-3"],
     ["Most actions allowed", "1.5"],
   ] as const) {

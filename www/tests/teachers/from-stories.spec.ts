@@ -193,5 +193,8 @@ test("an author takes over, makes an exercise, tries it, and comes back for its 
   await story.getByRole("button", { name: "Back to the cluster" }).click();
   await use(cluster, "Make an exercise");
   await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  await dialog.getByRole("button", { name: "Try it" }).click();
+  await cluster.getByRole("button", { name: "Back to editing" }).click();
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
   await expect(dialog.getByRole("button", { name: "Copy link" })).toBeVisible();
 });

@@ -154,6 +154,12 @@ export function coverMenu({ currentTarget, newState }: ToggleEvent): void {
   part?.closest(".menu")?.toggleAttribute("data-covered", newState === "open");
 }
 
+/** Opens the menu and the submenu that hold a line. A dialog in a closed menu would be hidden. */
+export function openMenuAround(line: Element): void {
+  line.closest<HTMLElement>(".menu")?.togglePopover(true);
+  line.closest(".submenu")?.querySelector("button")?.setAttribute("aria-expanded", "true");
+}
+
 function toggling(event: ToggleEvent): void {
   const list = event.currentTarget as HTMLElement;
   // A dialog that is removed while it is open sends no event.

@@ -9,6 +9,7 @@ import { shared } from "../../cluster/ui/styles/shared.css.js";
 import type { State } from "../../model/core/state.js";
 import type { GuidedController } from "./controller.js";
 import { factsStyles } from "./decide/facts.js";
+import { endPreview } from "./exercise/preview.js";
 import { studentStyles } from "./exercise/student.css.js";
 import { workFile } from "./exercise/student.js";
 import type { GuideState } from "./guide-state.js";
@@ -81,7 +82,10 @@ export class RaftGuide extends Part {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#resized.disconnect();
-    this.controller?.guide.close();
+    if (this.controller) {
+      this.controller.guide.close();
+      endPreview(this.controller);
+    }
   }
 
   override stateChanged(before: State, after: State): void {

@@ -24,6 +24,11 @@ export class LiveCluster {
       event.stopPropagation();
       this.#tryExercise(true);
     };
+    const explore = (event: Event) => {
+      event.stopPropagation();
+      event.preventDefault();
+      this.#tryExercise(false);
+    };
     const isTrying = this.#isTrying;
     return html`<div class="live">
       <div class="bar">
@@ -31,7 +36,7 @@ export class LiveCluster {
         <button @click=${() => (isTrying ? this.#tryExercise(false) : leave())}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
       </div>
       <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
-        .scenario=${this.#recording} @raft-ready=${name} @raft-learn=${learn}></raft-cluster>
+        .scenario=${this.#recording} @raft-ready=${name} @raft-learn=${learn} @raft-explore=${explore}></raft-cluster>
     </div>`;
   }
 

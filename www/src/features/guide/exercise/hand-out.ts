@@ -32,10 +32,12 @@ interface Finished {
   readonly isSaved: boolean;
   onSaved(): void;
   onTry(text: string): void;
+  /** Ends the trial, and gives all students one cluster. */
+  onSkip(): void;
 }
 
 export function handOut(controller: Controller, exercise: Finished) {
-  const { text, title, isWaiting, said, onSaid, onHandOut, onTry } = exercise;
+  const { text, title, isWaiting, said, onSaid, onHandOut, onTry, onSkip } = exercise;
   const { run, sharing } = controller;
   const fragment = fragmentOf(text);
   // Students can open a link only if the page is served over HTTP. Only then are the script and the
@@ -66,6 +68,7 @@ export function handOut(controller: Controller, exercise: Finished) {
           ? html`<button ?disabled=${isWaiting} @click=${copy}>${linkIcon} ${words.copy_link}</button>`
           : nothing
       }
+      ${isWaiting ? html`<button @click=${onSkip}>${words.skip_trial}</button>` : nothing}
     </div>
     ${steps.some(({ task }) => task?.solution?.length) ? html`<p class="next">${words.has_solution}</p>` : nothing}
     ${sharing.base !== undefined && !site ? html`<p class="next">${words.no_site}</p>` : nothing}

@@ -2,14 +2,14 @@
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { type GoalView, readLesson } from "../../../../pkg/raftarium.js";
+import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { plain } from "../../../base/wasm/load.js";
 import { closeIcon } from "../../../cluster/ui/icons.js";
-import { coverMenu, returnFocus } from "../../../cluster/ui/menu.js";
+import { coverMenu, openMenuAround, returnFocus } from "../../../cluster/ui/menu.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import { outcome } from "../../../model/core/world/copies.js";
 import type { RunningWorld } from "../../../model/core/world/running-world.js";
 import {
   type Basis,
@@ -33,8 +33,10 @@ import {
   nameOf,
 } from "./goals.js";
 import { handOut, type Said } from "./hand-out.js";
+import { awaitingDialog, beginPreview } from "./preview.js";
+import { reachOf } from "./reach.js";
 import { badBeginning, beyondReach, doubtOf, trialText, wayOf } from "./solvable.js";
-import { hasFailed, SECONDS_MAX, stepsUs, type Trial, tryNumbers } from "./trial.js";
+import { hasFailed, stepsUs, type Trial, tryNumbers } from "./trial.js";
 import { Typing } from "./typing.js";
 import {
   draftWith,
@@ -43,6 +45,7 @@ import {
   textProblem,
   type Values,
   valuesOf,
+  writeProblem,
 } from "./values.js";
 
 /**
@@ -103,6 +106,8 @@ export class RaftExerciseDialog extends Part {
   #hasOwnText = false;
   /** The reason why no exercise can begin at the draft's starting point. */
   #badBeginning: string | undefined;
+  /** The simulated time that `reached` and `alone` cover, if it is shorter than the limit. */
+  #checkedUs: number | undefined;
 
   static override styles = [shared, dialog, formStyles];
 
@@ -129,6 +134,15 @@ export class RaftExerciseDialog extends Part {
     this.#trying?.abort();
   }
 
+  /** Opens the dialog after “Try it”, as soon as the teacher's run is back at its moment. */
+  drawFrame(): void {
+    const { controller } = this;
+    if (this.hasUpdated && !controller.state.seeking && awaitingDialog.delete(controller)) {
+      openMenuAround(this);
+      this.#open();
+    }
+  }
+
   #content(basis: Basis) {
     const { controller, values, draft, problem, trial } = this;
     const isReached = (name: GoalName) => this.#isReached(name);
@@ -139,8 +153,7 @@ export class RaftExerciseDialog extends Part {
       isReached,
       onChange: (change) => this.#change(basis, change),
     });
-    const verdict =
-      problem === "" && (doubtOf(basis, draft, this.reached.at(-1)) ?? words.solvable);
+    const verdict = problem === "" && this.#verdict(basis);
     const exercise = {
       text: fileOf(basis, draft),
       title: draft.title,
@@ -154,9 +167,14 @@ export class RaftExerciseDialog extends Part {
       onSaved: () => {
         this.saved = draft;
       },
-      onTry: (text: string) => this.#try(text),
+      onTry: (text: string) => this.#try(basis, text),
+      onSkip: () => {
+        this.#change(basis, { ownSeed: false });
+        // The pressed button disappears.
+        this.renderRoot.querySelector<HTMLElement>("[name=own_seed]")?.focus();
+      },
     };
-    return html`${form}
+    return html`${this.#typing.isFromOtherRun(controller.run) ? this.#clearing() : nothing}${form}
       <div class="verdict">
         <p role="alert">${problem}</p>
         <div role="status" aria-busy=${trial?.isRunning ?? false}>
@@ -166,6 +184,25 @@ export class RaftExerciseDialog extends Part {
         </div>
       </div>
       ${problem === "" ? handOut(controller, exercise) : nothing}`;
+  }
+
+  #clearing() {
+    const clear = () => {
+      this.#typing.clear();
+      this.basis = undefined;
+      this.#open();
+    };
+    return html`<div class="buttons">
+      <p class="muted">${words.from_other_run}</p>
+      <button @click=${clear}>${words.clear}</button>
+    </div>`;
+  }
+
+  #verdict(basis: Basis): string {
+    if (this.#checkedUs !== undefined) {
+      return say(words.partly_checked, { checked: this.#checkedUs / 1e6 });
+    }
+    return doubtOf(basis, this.draft, this.reached.at(-1)) ?? words.solvable;
   }
 
   /**
@@ -217,10 +254,14 @@ export class RaftExerciseDialog extends Part {
   }
 
   /** Opens the exercise as a student would see it. */
-  #try(text: string): void {
+  #try(basis: Basis, exercise: string): void {
+    const { controller } = this;
+    const { run } = controller;
+    const typing = this.#typing;
+    const hasSolution = doubtOf(basis, this.draft, this.reached.at(-1)) === undefined;
     this.#close();
     this.dispatchEvent(new CustomEvent("raft-learn", { bubbles: true, composed: true }));
-    this.controller.open(text);
+    beginPreview(controller, { exercise, hasSolution }, () => typing.follow(run, controller.run));
   }
 
   /** True if the teacher's actions reach this goal, and the goal is not reached without them. */
@@ -322,17 +363,20 @@ export class RaftExerciseDialog extends Part {
   #look(basis: Basis): void {
     const { draft } = this;
     const goals = [...GOAL_NAMES.map((name) => goalOf(name, draft.write)), draft.goal];
-    const lengthUs = Math.min(draft.seconds, SECONDS_MAX) * 1e6;
-    const span = { from_us: draft.fromUs, to_us: draft.fromUs + lengthUs };
+    const lengthUs = Math.round(draft.seconds * 1e6);
     // Simulate to the end of the exercise's time, so that the teacher need not wait for the actions
     // to take effect.
     const { recording } = basis;
     const after = (count: number) => {
       const run = { ...recording, interventions: basis.done.slice(0, count) };
-      return this.controller.run?.look(() => outcome(run, goals, span)) ?? [];
+      return this.controller.run?.look(() => reachOf(run, goals, draft.fromUs, lengthUs));
     };
-    this.reached = after(basis.done.length);
-    this.alone = after(draft.before);
+    const reached = after(basis.done.length);
+    const alone = after(draft.before);
+    this.reached = reached?.goals ?? [];
+    this.alone = alone?.goals ?? [];
+    const cutUs = [reached, alone].flatMap((reach) => reach?.onlyUs ?? []);
+    this.#checkedUs = cutUs.length > 0 ? Math.min(...cutUs) : undefined;
     this.#badBeginning = this.controller.run?.look(() => badBeginning(basis, draft));
   }
 
@@ -354,7 +398,7 @@ export class RaftExerciseDialog extends Part {
       "say" in change && this.#isReached(goal)
         ? { goal, ...(isAboutWrite(goal) && { write }) }
         : {};
-    this.#typing.change({ ...described, ...change });
+    this.#typing.change({ ...described, ...change }, this.controller.run);
     this.said = undefined;
     this.#read(basis);
   }
@@ -388,7 +432,7 @@ export class RaftExerciseDialog extends Part {
     if (taskOf(draft) !== taskOf(last)) {
       this.#look(basis);
     }
-    const problem = textProblem(this.draft);
+    const problem = textProblem(this.draft) ?? writeProblem(values);
     if (problem === undefined) {
       readLesson(fileOf(basis, this.draft));
     }

@@ -138,6 +138,9 @@ export function trialText(trial: Trial | undefined): string[] {
   if (isRunning) {
     return [say(words.trial_running, { tried, whole })];
   }
+  if (trial.isTooLong) {
+    return [words.trial_too_long];
+  }
   const warning = (sentence: string, numbers: readonly number[]) =>
     numbers
       .slice(0, 1)

@@ -5,6 +5,10 @@ export const studentStyles = css`
   .where .place {
     flex: none;
   }
+  .where .editing {
+    flex: none;
+    color: var(--_accent);
+  }
   .where .student {
     min-width: 0;
   }

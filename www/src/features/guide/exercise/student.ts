@@ -15,11 +15,13 @@ import type { GuidedController } from "../controller.js";
 import type { GuideState } from "../guide-state.js";
 import { gradedTasks, pointsOf } from "./exercise.js";
 import type { Homework } from "./homework.js";
+import { awaitingDialog, endPreview, isPreviewing } from "./preview.js";
 
 /** Shows where the student is in the exercise, and their number, which they can correct. */
-export function exerciseHeading({ guide }: GuidedController, state: GuideState) {
+export function exerciseHeading(controller: GuidedController, state: GuideState) {
+  const { guide } = controller;
   const { number, asksNumber } = state.exercise ?? {};
-  return html`<span class="place">${placeText(state)}</span>
+  return html`${isPreviewing(controller) ? backToEditing(controller) : nothing}<span class="place">${placeText(state)}</span>
     ${
       number === undefined || asksNumber
         ? nothing
@@ -27,6 +29,17 @@ export function exerciseHeading({ guide }: GuidedController, state: GuideState) 
             <span>${say(words.number_is, { number })}</span>
           </button>`
     }`;
+}
+
+/** Renders the button with which a teacher returns from “Try it” to the dialog. */
+function backToEditing(controller: GuidedController) {
+  const leave = ({ currentTarget }: Event) => {
+    controller.guide.close();
+    endPreview(controller);
+    awaitingDialog.add(controller);
+    currentTarget?.dispatchEvent(new CustomEvent("explore", { bubbles: true, composed: true }));
+  };
+  return html`<button class="plain editing" @click=${leave}>${backIcon}<span>${words.back_to_editing}</span></button>`;
 }
 
 function placeText({ lesson, at, phase }: GuideState): string {

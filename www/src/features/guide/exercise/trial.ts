@@ -10,19 +10,17 @@ import {
   Simulation,
 } from "../../../../pkg/raftarium.js";
 import { enterCore, plain } from "../../../base/wasm/load.js";
-import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import { EVENTS_AT_ONCE, goOn, inCopy } from "../../../model/core/world/copies.js";
 import type { Script, Step, Task } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
 import { openingOf } from "./opening.js";
+import { STRIDE_US, TASK_EVENTS_MAX } from "./reach.js";
 import { type MadeMove, make, withControl } from "./repetition.js";
 
 /** The student numbers that are tried. They are always the same, so that a result can be repeated. */
 export const NUMBERS = Array.from({ length: 50 }, (_, index) => 1_000_001 + index);
-/**
- * The maximum number of virtual seconds for which a task is simulated. The same limit applies to
- * waiting for a step to begin.
- */
-export const SECONDS_MAX = 60;
+/** The maximum number of virtual seconds for which a step waits for its event. */
+const SECONDS_MAX = 60;
 /** The simulated time between two checks of a cluster. */
 const LOOK_US = 10_000;
 /**
@@ -47,11 +45,13 @@ export interface Trial {
   readonly unlike: readonly number[];
   /** True if every task has a solution that could be tried. */
   readonly hasWay: boolean;
+  /** True if the trial has stopped, because a time limit has too many events. */
+  readonly isTooLong?: boolean;
 }
 
 /** True if the trial cannot end by showing that every student has a fair task. */
-export function hasFailed({ idle, unsolved, unlike, hasWay }: Trial): boolean {
-  return !hasWay || idle.length + unsolved.length + unlike.length > 0;
+export function hasFailed({ idle, unsolved, unlike, hasWay, isTooLong }: Trial): boolean {
+  return !hasWay || isTooLong || idle.length + unsolved.length + unlike.length > 0;
 }
 
 /** The teacher's solution for the task of one step, as a student would press it. */
@@ -62,18 +62,22 @@ export interface Way {
 
 /** Returns the times of a lesson's steps. The list ends before a step that does not occur. */
 export function stepsUs(lesson: Lesson): number[] {
-  return inCopy(lesson.recording, lesson.recording.seed, (world) => {
-    for (const [index, { at_us = 0 }] of lesson.steps.entries()) {
-      const endUs = Math.max(at_us, world.nowUs) + SECONDS_MAX * 1e6;
-      while (world.story().length <= index && world.nowUs < endUs && world.dueAt() !== undefined) {
-        goOn(world, world.nowUs + LOOK_US);
-      }
-      if (world.story().length <= index) {
-        break;
-      }
+  return inCopy(lesson.recording, lesson.recording.seed, (world) => playSteps(world, lesson.steps));
+}
+
+/** Plays until these first steps have occurred, and returns the times of those that have. */
+function playSteps(world: Simulation, steps: Lesson["steps"]): number[] {
+  for (const [index, { at_us = 0 }] of steps.entries()) {
+    goOn(world, Math.max(at_us, world.nowUs));
+    const endUs = world.nowUs + SECONDS_MAX * 1e6;
+    while (world.story().length <= index && world.nowUs < endUs && world.dueAt() !== undefined) {
+      goOn(world, world.nowUs + LOOK_US);
     }
-    return world.story().map(({ at_us }) => at_us);
-  });
+    if (world.story().length <= index) {
+      break;
+    }
+  }
+  return world.story().map(({ at_us }) => at_us);
 }
 
 /**
@@ -90,7 +94,11 @@ export async function tryNumbers(
   signal.throwIfAborted();
   const original = enterCore(() => readLesson(exercise));
   const opening = openingOf(original.recording);
-  const picture = opening && replicasAt(original, opening.endUs);
+  const picture =
+    opening &&
+    inCopy(original.recording, original.recording.seed, (world) =>
+      replicasAt(world, opening.endUs),
+    );
   const tasks = gradedTasks(original as Script).map(({ step, task }) => {
     const written = task.solution.map(({ at_us, do: action }) => ({
       at_us,
@@ -107,45 +115,73 @@ export async function tryNumbers(
   const hasWay = tasks.every(({ moves }) => moves !== undefined);
   const idle = new Set<number>();
   const unsolved = new Set<number>();
-  const unlike: number[] = [];
+  const unlike = new Set<number>();
+  let isTooLong = false;
   const pause = pauses(signal);
   for (const [index, number] of NUMBERS.entries()) {
-    const lesson = enterCore(() => lessonWithSeed(exercise, number));
-    if (opening && replicasAt(lesson, opening.endUs) !== picture) {
-      unlike.push(number);
-    }
-    const beginnings = stepsUs(lesson);
+    const { recording, steps } = enterCore(() => lessonWithSeed(exercise, number));
     for (const { step, task, controls, moves } of tasks) {
-      const fromUs = beginnings[step];
-      if (fromUs === undefined) {
-        unsolved.add(number);
-      } else if (await solves(lesson, task, fromUs, [], pause)) {
-        idle.add(number);
-      } else if (moves && !(await solves(lesson, task, fromUs, moves, pause, controls))) {
-        unsolved.add(number);
+      // One world serves all checks, because the time before a task may be long.
+      const world = enterCore(() => new Simulation(plain(recording) as string, recording.seed));
+      try {
+        const plannedUs = steps[step]?.at_us ?? 0;
+        enterCore(() => world.pursue([task.goal], plannedUs));
+        if (opening && enterCore(() => replicasAt(world, opening.endUs)) !== picture) {
+          unlike.add(number);
+        }
+        await playTo(world, plannedUs, pause);
+        const fromUs = enterCore(() => playSteps(world, steps.slice(0, step + 1)))[step];
+        if (fromUs === undefined) {
+          unsolved.add(number);
+          continue;
+        }
+        if (fromUs !== plannedUs) {
+          // The step has waited for an event. This call replays the beginning.
+          enterCore(() => world.pursue([task.goal], fromUs));
+        }
+        const alone = await attempt(world, task, fromUs, [], pause);
+        const repeated =
+          alone === "missed" && moves
+            ? await attempt(world, task, fromUs, moves, pause, controls)
+            : undefined;
+        isTooLong ||= alone === "too_long" || repeated === "too_long";
+        if (alone === "reached") {
+          idle.add(number);
+        } else if (repeated === "missed") {
+          unsolved.add(number);
+        }
+      } finally {
+        enterCore(() => world.free());
       }
     }
     const tried = index + 1;
     report({
-      isRunning: tried < NUMBERS.length,
+      isRunning: tried < NUMBERS.length && !isTooLong,
       tried,
       idle: [...idle],
       unsolved: [...unsolved],
       unlike: [...unlike],
       hasWay,
+      isTooLong,
     });
+    if (isTooLong) {
+      return;
+    }
   }
 }
 
-/** Describes the replicas of a lesson's run at a time, for a comparison. */
-function replicasAt({ recording }: Lesson, atUs: number): string {
-  return inCopy(recording, recording.seed, (world) => {
-    goOn(world, atUs);
-    const { replicas } = world.view();
-    return replicas
-      .map(({ status, role, term, log }) => [status, role, term, log.last_index])
-      .join();
-  });
+/** Plays to a time, and describes the replicas for a comparison. */
+function replicasAt(world: Simulation, atUs: number): string {
+  goOn(world, atUs);
+  const { replicas } = world.view();
+  return replicas.map(({ status, role, term, log }) => [status, role, term, log.last_index]).join();
+}
+
+async function playTo(world: Simulation, atUs: number, pause: () => Promise<void>): Promise<void> {
+  while (enterCore(() => world.nowUs < atUs && world.dueAt() !== undefined)) {
+    enterCore(() => goOn(world, Math.min(world.nowUs + STRIDE_US, atUs)));
+    await pause();
+  }
 }
 
 /**
@@ -163,35 +199,38 @@ function pauses(signal: AbortSignal): () => Promise<void> {
   };
 }
 
-/** True if a student reaches the goal by making the teacher's moves in their own cluster. */
-async function solves(
-  { recording }: Lesson,
-  task: Task,
+/** Returns to the beginning of the task that the world pursues, and makes the teacher's moves as a student would. */
+async function attempt(
+  world: Simulation,
+  { until_us }: Task,
   fromUs: number,
   moves: readonly MadeMove[],
   pause: () => Promise<void>,
   controls?: Step,
-): Promise<boolean> {
-  const world = enterCore(() => new Simulation(plain(recording) as string, recording.seed));
-  const endUs = Math.min(task.until_us, fromUs + SECONDS_MAX * 1e6);
+): Promise<"reached" | "missed" | "too_long"> {
+  const eventsMax = enterCore(() => {
+    let progress = world.seek({ to: { time_us: fromUs } });
+    while (!progress.done) {
+      progress = world.seekOn(EVENTS_AT_ONCE);
+    }
+    goOn(world, fromUs);
+    return world.events + TASK_EVENTS_MAX;
+  });
   const student = new Student(world, moves, controls);
   const isReached = () => world.goals()[0]?.since !== undefined;
-  try {
-    enterCore(() => {
-      world.pursue([task.goal], fromUs);
-      goOn(world, fromUs);
-    });
-    for (let nowUs = fromUs; nowUs < endUs && !enterCore(isReached); await pause()) {
-      nowUs = enterCore(() => {
-        const nextUs = Math.min(student.move(nowUs), nowUs + 10 * LOOK_US, endUs);
-        goOn(world, nextUs);
-        return nextUs;
-      });
+  for (let nowUs = fromUs; nowUs < until_us && !enterCore(isReached); await pause()) {
+    if (enterCore(() => world.events) > eventsMax) {
+      return "too_long";
     }
-    return enterCore(isReached);
-  } finally {
-    enterCore(() => world.free());
+    nowUs = enterCore(() => {
+      const moveUs = student.move(nowUs);
+      const lookUs = world.dueAt() === undefined ? until_us : nowUs + 10 * LOOK_US;
+      const nextUs = Math.min(moveUs, lookUs, until_us);
+      goOn(world, nextUs);
+      return nextUs;
+    });
   }
+  return enterCore(isReached) ? "reached" : "missed";
 }
 
 /**

@@ -19,6 +19,8 @@ export class Typing {
   choice: { run: RunningWorld | undefined; ownSeed: boolean } | undefined;
   /** The title of the scenario from which these values were handed out, unless they have changed since. */
   #handedOutFrom: string | undefined;
+  /** The run in which the teacher changed the first field. */
+  #begunIn: RunningWorld | undefined;
   readonly #warn = (event: Event) => event.preventDefault();
 
   /** Returns the input for the exercise that is being edited, or for a new one. */
@@ -35,12 +37,31 @@ export class Typing {
     return typing;
   }
 
-  change(values: Partial<Values>): void {
+  change(values: Partial<Values>, run: RunningWorld | undefined): void {
+    this.#begunIn ??= run;
     this.values = { ...this.values, ...values };
     this.#handedOutFrom = undefined;
     if (TEXTS.some((name) => name in values)) {
       window.addEventListener("beforeunload", this.#warn);
     }
+  }
+
+  isFromOtherRun(run: RunningWorld | undefined): boolean {
+    return this.#begunIn !== undefined && this.#begunIn !== run;
+  }
+
+  clear(): void {
+    this.values = {};
+    this.#begunIn = undefined;
+    window.removeEventListener("beforeunload", this.#warn);
+  }
+
+  /** Notes that a run has been opened again, as another object. */
+  follow(old: RunningWorld | undefined, reopened: RunningWorld | undefined): void {
+    if (this.#begunIn === old) {
+      this.#begunIn = reopened;
+    }
+    this.choice &&= { ...this.choice, run: reopened };
   }
 
   noteHandedOut(basis: Basis): void {

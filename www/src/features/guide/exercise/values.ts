@@ -8,6 +8,7 @@ import {
   type GoalName,
   type Group,
   goalOf,
+  isAboutWrite,
   isAllowed,
   nameOf,
   withoutGroups,
@@ -90,6 +91,14 @@ export function numberProblem({ actions, seconds }: Partial<Values>): string | u
 export function textProblem(draft: Draft): string | undefined {
   const empty = (["title", "say"] as const).find((name) => draft[name] === "");
   return empty && say(words.needs_text, { field: words[empty] });
+}
+
+/** Returns a sentence about a put that the students' form could not send. */
+export function writeProblem({ goal, write }: Values): string | undefined {
+  const isIncomplete = write.trim() !== "" && !/^[^=]+=./.test(write.trim());
+  return isAboutWrite(goal) && isIncomplete
+    ? say(words.needs_put, { field: words.write })
+    : undefined;
 }
 
 /** Describes an error in the exercise's file by the form's field, since the teacher does not see the file. */
