@@ -17,7 +17,7 @@ fn the_modules_of_go_test_import_downwards() {
 
 #[test]
 fn the_modules_of_the_grader_import_downwards() {
-    let order = "options codes lines names number points files table moodle entry list columns \
+    let order = "options identity codes lines names number points files table moodle entry list columns \
                  matching folders class student copies marker questions earlier marks gradebook \
                  sheet watch replacing";
     for prefix in ["super::", "crate::"] {
