@@ -357,6 +357,21 @@ test("at full speed, the live region speaks seldom, and only of answers, faults 
   }
 });
 
+test("a figure speaks each caption, and nothing else", ({ lab }) => {
+  lab.controller.narrator.room = { line: "reserved", ends: true };
+  begin(lab, "failover", 0);
+  const spoken = new Set<string | undefined>();
+  pressPlay(lab);
+  for (let frame = 0; frame < 2000 && !lab.controller.state.hasEnded; frame += 1) {
+    lab.drawFrame();
+    spoken.add(lab.controller.state.spoken);
+  }
+  spoken.delete(undefined);
+  const captions = captionsAt(lab.controller.state, 0).map(({ say }) => say);
+  const plain = (text = "") => text.replaceAll(/\s/g, " ");
+  expect([...spoken].map(plain)).toEqual(captions.map((say, at) => `${say} ${at + 1} of 11`));
+});
+
 test("a repeated answer changes the live region, so that it is announced again", ({ lab }) => {
   lab.open("first-election", 600_000);
   lab.controller.speed = 1;

@@ -50,6 +50,7 @@ export class RaftSituation extends Part {
   override updated(): void {
     const text = this.renderRoot.querySelector("p")?.textContent ?? "";
     this.toggleAttribute("long", text.length > SHORT_LENGTH);
+    this.controller.narrator.voice.invite(this.#invitation());
   }
 
   override render() {

@@ -19,6 +19,9 @@ export class Voice {
   readonly #uses: Uses<"store" | "live">;
   #unsaid: Notice[] = [];
   #line: Line | undefined;
+  /** The invitation that the headline shows, or an empty text. */
+  #invitation = "";
+  #hasInvited = false;
   /** The wall time at which the last announcement has been spoken. */
   #freeMs = 0;
   #cancelRedraw: (() => void) | undefined;
@@ -38,10 +41,10 @@ export class Voice {
     if (statusLine?.kind === "step_forwards") {
       return;
     }
-    // The sentences name the faults and the leaders, but not the content of an answer.
     this.#unsaid = [...this.#unsaid, ...notices.filter(isMilestone)]
-      .filter(({ what }) => !holdsTime(line) || "answered" in what || "gave_up" in what)
+      .filter((notice) => isNewsBeside(line, notice))
       .slice(-SENTENCES_MAX);
+    const invites = this.#invitation !== "" && !this.#hasInvited && !holdsTime(line);
     const busyMs = this.#freeMs - store.platform.nowMs();
     this.#cancelRedraw?.();
     if (sentence || (this.#unsaid.length > 0 && busyMs <= 0)) {
@@ -50,9 +53,21 @@ export class Voice {
       this.say(
         joined("sentences", [...outcomes, sentence, counter && say(words.counter, counter)]),
       );
-    } else if (this.#unsaid.length > 0) {
+    } else if (invites && busyMs <= 0) {
+      this.#hasInvited = true;
+      this.say(this.#invitation);
+    } else if (this.#unsaid.length > 0 || invites) {
       // A paused cluster draws no further frame by itself.
       this.#cancelRedraw = store.platform.after(busyMs, () => live.loop?.redraw());
+    }
+  }
+
+  /** Speaks the headline's invitation once, when nothing else is to be said. An empty text withdraws it. */
+  invite(invitation: string): void {
+    const isNew = invitation !== this.#invitation;
+    this.#invitation = invitation;
+    if (isNew && invitation !== "" && !this.#hasInvited) {
+      this.#uses.live.loop?.redraw();
     }
   }
 
@@ -69,4 +84,15 @@ export class Voice {
     this.#line = undefined;
     this.#uses.store.set({ spoken: undefined });
   }
+}
+
+/**
+ * True if an event is spoken besides the line. An author's captions replace all other words. The narrator's own
+ * sentences name the faults and the leaders, but not the content of an answer.
+ */
+function isNewsBeside(line: Line | undefined, { what }: Notice): boolean {
+  if (line?.kind === "caption") {
+    return false;
+  }
+  return !holdsTime(line) || "answered" in what || "gave_up" in what;
 }
