@@ -113,7 +113,7 @@ function pictureMarkup() {
     <div class="first-step">
       <p class="first-about">${say("about")}</p>
       <div class="first-stage">
-        <button class="first-computer">
+        <button class="first-computer" aria-describedby="first-title first-text first-task">
           <b>${say("computer")}</b>
           <b class="first-value">${either(value, `${key} = ?`)}</b>
           <b class="first-status">${either(say("running"), say("crashed", "stage"))}</b>
@@ -131,9 +131,9 @@ function pictureMarkup() {
           <a href="#learn.lessons">${say("all_lessons", "lessons")}</a>
         </p>
         <div class="first-words">
-          <h2>${say("title")}</h2>
-          <p>${say("text")}</p>
-          <p class="first-task">${say("task")}</p>
+          <h2 id="first-title">${say("title")}</h2>
+          <p id="first-text">${say("text")}</p>
+          <p class="first-task"><span id="first-task">${say("task")}</span></p>
           <div role="status"><p class="if-down first-lost"><b>${say("lost_title")}</b> ${say("lost")}</p></div>
         </div>
         <a class="first-next" href="#learn.lesson-1.${number}">${say("next")} <span aria-hidden="true">→</span></a>

@@ -52,8 +52,9 @@ if (!isTooOld()) {
 window.addEventListener("hashchange", followAddress);
 
 document.addEventListener("click", ({ target }) => {
-  const screen =
-    target instanceof Element && target.closest(".first-computer")?.closest(".first-step");
+  // The task has a round mark, and so looks like a control until it is ticked.
+  const controls = ".first-computer, .first-step:not(.tried) .first-task";
+  const screen = target instanceof Element && target.closest(controls)?.closest(".first-step");
   if (screen) {
     screen.classList.toggle("crashed");
     screen.classList.add("tried");
