@@ -29,7 +29,7 @@ async function imitateSafari(page: Page): Promise<void> {
 }
 
 async function loseStorage(page: Page): Promise<void> {
-  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => [localStorage, sessionStorage].map((storage) => storage.clear()));
   await page.reload();
 }
 
@@ -91,7 +91,6 @@ test("homework continues from its file", async ({ page }) => {
 
   // The browser keeps the opened solutions again.
   await page.reload();
-  await enterNumber(page, "4711");
   await button(page, "Next").click();
   await crash(page, 1, 2);
   await expect(page.getByText("2 of 2 tasks: 2 of 2 points")).toBeVisible();

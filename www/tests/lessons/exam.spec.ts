@@ -31,10 +31,10 @@ function pageOf({ guide }: Learner): string {
   return textIn([words, " ", buttons, " ", note]);
 }
 
-/** Reads the progress anew from its text, as a reload does. */
+/** Reads the progress anew from its text, as another tab does. */
 function reload({ guide: { school } }: Learner): void {
   const { text } = school.progress;
-  school.progress.forget();
+  school.forget();
   school.progress.read(text);
 }
 

@@ -4,10 +4,12 @@ import words from "../../../src/text/en/guide.json" with { type: "json" };
 import stage from "../../../src/text/en/stage.json" with { type: "json" };
 import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
 import { questionsAsked } from "../../src/features/guide/chapters/outline.js";
+import { withGuide } from "../../src/features/guide/controller.js";
+import { buttons } from "../../src/features/guide/panel/buttons.js";
 import { factsOf } from "../../src/features/guide/stage/facts.js";
 import { answersAtOnce } from "../../src/features/guide/state.js";
 import { watchText } from "../../src/features/guide/watch.js";
-import { textIn } from "../rendered.js";
+import { textIn, textsIn } from "../rendered.js";
 import { put, withLearner } from "./learner.js";
 import { CHAPTERS, TASKS } from "./lesson-files.js";
 
@@ -159,3 +161,44 @@ test("the exam covers lessons 2 to 10, and a sitting counts the questions of its
   const asked = (length: number) => questionsAsked(Array(length), [...parts.keys()]).length;
   expect([20, 22, 23].map(asked)).toEqual([20, 22, 25]);
 });
+
+test(
+  "the advice in lesson 4's last task is the same for every value",
+  withLearner((learner) => {
+    const crash = (replica: number) => ({ crash: { replica } });
+    const adviceFor = (value: string) =>
+      [
+        [put(value)],
+        [crash(2), put(value), crash(1)],
+        [crash(3), put(value), { restart: { replica: 3 } }],
+        [crash(2), crash(3), put(value)],
+      ].map((moves) => {
+        learner.open("lesson-4.6");
+        const { notYet, missing } = learner.play(...moves);
+        return learner.state.lesson.steps[0]?.task?.not_yet.findIndex(
+          ({ say }) => say === (notYet ?? missing),
+        );
+      });
+    expect([adviceFor("1"), adviceFor("5")]).toEqual([
+      [2, 5, 1, 7],
+      [2, 5, 1, 7],
+    ]);
+  }),
+);
+
+test(
+  "a wrong answer to the last task of lesson 2 leads to “Try again”",
+  withLearner((learner) => {
+    const { guide, controller } = learner;
+    for (const { place, step } of guide.school.tasksOf(1).slice(-1)) {
+      guide.school.open(place, step);
+    }
+    learner.watch();
+    const answers = learner.state.lesson.steps[learner.state.at]?.task?.guess?.answers ?? [];
+    guide.choose(answers.findIndex(({ right }) => !right));
+    learner.watch();
+    expect(learner.feedback).toContain("Solving this task completes the lesson.");
+    const shown = buttons(withGuide(controller), learner.state, () => undefined);
+    expect(textsIn(shown, ".big")).toEqual(["Try again"]);
+  }),
+);

@@ -1,7 +1,7 @@
 /** The text column keeps its heading, its lines and its controls in view when it is full. */
 
 import type { Locator } from "@playwright/test";
-import { call, expect, laidOut, replica, test } from "../cluster.js";
+import { call, expect, laidOut, nextFrames, replica, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { choose, hurry, openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
@@ -132,6 +132,31 @@ test("on a small phone, the big button leads to the second ending before it lead
   await expect(cluster.locator(".big")).toHaveText("Next");
 });
 
+test("on a phone held sideways, the big button shows the top and the bottom of both endings", async ({
+  sharedPage: page,
+}) => {
+  await page.setViewportSize({ width: 844, height: 360 });
+  const cluster = await openScreen(page, "#learn.lesson-1.9.3");
+  const buttonsTop = (await boxOf(cluster.locator(".act"))).y;
+  await cluster.locator(".big").evaluate((big) => big.focus({ preventScroll: true }));
+  const columnTop = (await boxOf(cluster.locator("raft-guide"))).y;
+  for (const [label, name] of [
+    ["More", /^Rule off/],
+    ["With the rule on", /^Rule on/],
+  ] as const) {
+    const ending = cluster.getByRole("img", { name });
+    await expect(cluster.locator(".big")).toHaveText(label);
+    await page.keyboard.press("Enter");
+    expect((await boxOf(ending)).y).toBeCloseTo(columnTop, -1);
+    await nextFrames(page, 2);
+    await expect(cluster.locator(".big")).toHaveText("More");
+    await page.keyboard.press("Enter");
+    const { y, height } = await boxOf(ending);
+    expect(y + height).toBeCloseTo(buttonsTop, -1);
+  }
+  await expect(cluster.locator(".big")).toHaveText("Next");
+});
+
 test("a verdict names the wrong answer, which may have scrolled out of sight", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-8.6.2");
@@ -233,7 +258,7 @@ test("on a small phone, the newest of a hint, a move's result and a shown move i
   await press(cluster, "Talk to R2");
   await expectInColumn(cluster, cluster.locator(".so-far b"));
   await press(cluster, "Hint");
-  await expectInColumn(cluster, cluster.getByText("Hint 3 of 3"));
+  await expectInColumn(cluster, cluster.locator(".hint").getByText("Hint 3 of 3"));
   await press(cluster, "Show me how");
   await expectInColumn(cluster, cluster.locator(".answer .hint:not(:has(b))"));
 });

@@ -98,6 +98,7 @@ test("solved tasks survive a reload, for their student number only", async ({ pa
   await act(cluster, CUT_OFF);
   await expect(cluster.getByText("1 of 2 tasks: 3 of 4 points")).toBeVisible();
   await page.reload();
+  await press(cluster, "No. 4711");
   await start("4712");
   await expect(cluster.getByLabel("Your code to hand in")).toHaveCount(0);
   await press(cluster, "No. 4712");

@@ -6,7 +6,6 @@
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import type { Assignment } from "../../features/guide/exercise/homework.js";
 import type { State } from "../../model/core/state.js";
 import { actionsIn } from "../../model/core/time/action-count.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
@@ -66,7 +65,7 @@ export class AddressBar {
   /** True while the address names a lesson that is not loaded. The cluster shown meanwhile must not replace it. */
   #awaitsLesson = false;
   /** The exercise whose run the laboratory has opened from the address, and the source of that run. */
-  #recalled: { assignment: Assignment | undefined; source: WorldSource } | undefined;
+  #recalled: { exercise: WorldSource | undefined; source: WorldSource } | undefined;
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
@@ -123,12 +122,12 @@ export class AddressBar {
     if (section === "learn" && this.#cluster.controller.state.coursePage) {
       this.#awaitsLesson = false;
     }
-    const assignment = this.#assignment();
-    if (section === "learn" && assignment && !isExercise(this.#cluster.controller.source)) {
+    const exercise = this.#exercise();
+    if (section === "learn" && exercise && !isExercise(this.#cluster.controller.source)) {
       withLessons(this.#cluster, () => {
         this.#write();
         this.#places.show(section);
-        this.#cluster.controller.guide.homework.resume(assignment);
+        this.#cluster.controller.open(exercise);
       });
     } else if (this.#mode !== "faulty" && this.#places.hasOther(section)) {
       this.#write();
@@ -253,16 +252,16 @@ export class AddressBar {
     if (history.state) {
       controller.set({ sharedRun: history.state.sharedRun });
     }
-    this.#recalled = { assignment: history.state?.assignment, source: controller.source };
+    this.#recalled = { exercise: history.state?.exercise, source: controller.source };
   }
 
   /** Returns the exercise that the cluster belongs to. The laboratory's address holds only its run. */
-  #assignment(): Assignment | undefined {
+  #exercise(): WorldSource | undefined {
     const { source, guide } = this.#cluster.controller;
     if (isExercise(source)) {
-      return guide?.homework.assignmentOf(source);
+      return guide?.homework.handedOutAs(source);
     }
-    return source === this.#recalled?.source ? this.#recalled.assignment : undefined;
+    return source === this.#recalled?.source ? this.#recalled.exercise : undefined;
   }
 
   /**
@@ -323,8 +322,8 @@ export class AddressBar {
     // A reload must not take the welcome from a newcomer who has only looked.
     const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
     const { sharedRun } = this.#cluster.controller.state;
-    const assignment = this.#assignment();
-    history[how]({ isFirstVisit, sharedRun, assignment }, "", `${bareAddress()}${fragment}`);
+    const exercise = this.#exercise();
+    history[how]({ isFirstVisit, sharedRun, exercise }, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }
 }

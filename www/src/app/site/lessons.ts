@@ -3,6 +3,7 @@ import { loadFor } from "../../cluster/controls/later-code.js";
 import type { Haste } from "../../features/guide/guide.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
+import { VERSION } from "../element/version.js";
 import { PROGRESS_KEY } from "../route.js";
 import { followChoice } from "./choices.js";
 
@@ -22,6 +23,8 @@ export function prepareLessons({ controller }: RaftCluster): void {
     guide.ownsPage = true;
     guide.homework.keepsInBrowser = true;
     guide.school.progress.keepInBrowser(PROGRESS_KEY);
+    // A reload may bring another version, whose lessons the moves no longer fit.
+    guide.school.work.keepInTab(`raftarium.work.${VERSION}`);
     guide.school.hasOpening = true;
   });
 }

@@ -148,7 +148,7 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
   const wanted = fragment.replace(/^#learn\./, "");
   const destination = destinationIn(wanted);
   const [, scenario, step = "1"] = /^([\w-]+)\.(\d+)$/.exec(wanted) ?? [];
-  const hasProgress = wanted.startsWith("progress_") && school.progress.readCode(wanted);
+  const hasProgress = wanted.startsWith("progress_") && school.addProgressAt(wanted);
   if (wanted !== fragment && !destination && !scenario && !hasProgress && !pageIn(wanted)) {
     const message = () => say(words.no_such_lesson, { name: wanted.slice(0, 40) });
     cluster.controller.fail({ message, code: "scenario" });
@@ -156,7 +156,7 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
       return;
     }
   }
-  const isReturn = !scenario && (hasProgress || !school.progress.isEmpty);
+  const isReturn = hasProgress || (!scenario && !school.progress.isEmpty);
   const opens = wanted === "lesson-1" || (wanted === fragment && !isReturn);
   const kind = opens ? "opening" : isReturn ? "lessons" : undefined;
   const page = pageIn(wanted) ?? (kind && ({ kind } as const));

@@ -85,7 +85,7 @@ const rowName = (number: number) => say(words.class_row, { number });
  * Matches a progress link, including the URL before it and any suffix that a mail filter has added.
  */
 const LINK =
-  /(?:[a-z]{2,5}:\/\/[^\s"<>]{0,999}?)?#?(?:learn\.)?progress_[\da-z.]*_[-01]*_[-01]*(?:_d[\da-z]+)?(?:[&%][^\s"<>,;]*)?/g;
+  /(?:[a-z]{2,5}:\/\/[^\s"<>]{0,999}?)?#?(?:learn\.)?progress_[\da-z.]*_[-01]*_[-01]*(?:_d[\da-z]+)?(?:_s[-.\da-z]*[\da-z])?(?:[&%][^\s"<>,;]*)?/g;
 
 /** Splits a table into rows. A quoted cell may span several lines. */
 function rowsOf(text: string): string[] {

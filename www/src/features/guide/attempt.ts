@@ -19,11 +19,12 @@ import { enterCore } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Did } from "../../model/core/activity.js";
 import type { Controller } from "../../model/core/controller.js";
+import { EXAM } from "./chapters/course.js";
 import type { School } from "./chapters/school.js";
 import { actAgainst, firstTime } from "./decide/consequence.js";
 import type { Homework } from "./exercise/homework.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
-import type { GuideState, Step, Task } from "./guide-state.js";
+import type { GuideState, Question, Step, Task } from "./guide-state.js";
 import { moveText } from "./moves.js";
 import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
@@ -37,7 +38,7 @@ import {
   verdictAt,
   withWayOut,
 } from "./standing.js";
-import { changeGuide, lessonText, questionOf, wrongIn } from "./state.js";
+import { changeGuide, lessonText, ofAttempt, questionOf, wrongIn } from "./state.js";
 
 /**
  * The wall time for which an attempt plays at normal speed when its result is already certain.
@@ -62,9 +63,15 @@ interface Move extends TimedAction {
 
 /** All that is needed to take up an attempt again. */
 export interface Standing {
-  readonly state: GuideState;
+  readonly state: ReturnType<typeof ofAttempt>;
   readonly moves: readonly Move[];
+  /** The shown moment. While time runs, it is the moment of the last move or of “Continue”. */
   readonly nowUs: number;
+  /** True if “Continue” came after the last move. */
+  readonly hasWaited: boolean;
+  /** The number of the solution's moves that are still to be shown. */
+  readonly toShow: number;
+  readonly advice: readonly (string | undefined)[];
 }
 
 export class Attempt {
@@ -77,6 +84,8 @@ export class Attempt {
   /** The moves of the solution that are still to be shown. */
   #toShow: readonly TimedAction[] = [];
   #rest: Rest | undefined;
+  /** The time at which the learner pressed “Continue”, unless a move has followed. */
+  #continuedUs: number | undefined;
   /** The time at which the outcome of an answer has been shown. */
   #verdictUs = 0;
   /** The advice after each wrong move of this try, including the moves that were taken back. */
@@ -106,6 +115,7 @@ export class Attempt {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
     const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
     this.moves = [];
+    this.#continuedUs = undefined;
     // A detour from a lesson is kept, so that the user can return to it in the laboratory.
     this.#playback.forgetTries(this.#step?.task !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
@@ -143,6 +153,7 @@ export class Attempt {
    */
   letRun(): void {
     this.stop();
+    this.#continuedUs = this.#playback.run?.look((world) => world.nowUs);
     this.#change({ phase: "trying", ...NO_VERDICT });
     this.#goOn(true);
   }
@@ -155,6 +166,7 @@ export class Attempt {
       return;
     }
     this.stop();
+    this.#continuedUs = undefined;
     if (state.made.length === 0) {
       this.#advice = [];
     }
@@ -216,31 +228,73 @@ export class Attempt {
   /** Returns the attempt as it stands, unless the learner has not begun it. */
   get standing(): Standing | undefined {
     const state = this.#state;
-    const isBegun = state && state.hints + state.chosen.length + state.made.length > 0;
-    const nowUs = this.#playback.run?.look((world) => world.nowUs);
-    return isBegun && this.#step?.task && nowUs !== undefined
-      ? { state, moves: this.moves, nowUs }
-      : undefined;
+    const shownUs = this.#playback.run?.look((world) => world.nowUs);
+    if (!state || !this.#step?.task || shownUs === undefined) {
+      return undefined;
+    }
+    const { hints, chosen, made, shown, phase } = state;
+    const hasWaited = this.#continuedUs !== undefined;
+    if (hints + chosen.length + made.length === 0 && !shown && !hasWaited) {
+      return undefined;
+    }
+    // The next pause is planned from the moment at which time began to run.
+    const begunUs = phase === "trying" ? (this.#continuedUs ?? this.moves.at(-1)?.at_us) : shownUs;
+    return {
+      state: ofAttempt(state),
+      moves: this.moves,
+      nowUs: begunUs ?? shownUs,
+      hasWaited,
+      toShow: this.#toShow.length,
+      advice: [...this.#advice],
+    };
   }
 
   /** Takes up an attempt in a new run of its lesson. The world must be at the beginning of the task. */
-  takeUp({ state, moves, nowUs }: Standing): void {
+  takeUp({ state, moves, nowUs, hasWaited, toShow, advice }: Standing): void {
     const task = this.#step?.task;
-    if (!task || this.#state?.recalled) {
+    if (!task) {
+      return;
+    }
+    if (task.guess && state.phase !== "left") {
+      this.#takeUpAnswer(task.guess, state);
       return;
     }
     if (state.shown) {
-      this.#change({ hints: state.hints });
-    } else if (task.guess && state.phase !== "left") {
-      this.#change({ chosen: state.chosen });
-      if (state.guessed) {
-        this.check();
+      const shownMoves = task.solution.slice(0, task.solution.length - toShow);
+      for (const { at_us, do: action } of shownMoves.filter(({ at_us }) => at_us <= nowUs)) {
+        this.#runTo(at_us);
+        this.#controller.attemptQuietly(action);
       }
-    } else {
-      this.#repeat(task, moves, nowUs);
-      this.#change(state);
-      if (state.phase === "trying") {
-        this.#goOn();
+      this.#toShow = task.solution.slice(shownMoves.length);
+    }
+    this.#repeat(task, moves, nowUs);
+    this.#continuedUs = hasWaited ? nowUs : undefined;
+    this.#advice = [...advice];
+    this.#change(state);
+    // The controller pauses a run that it has just opened, so playback goes on after that.
+    if (state.phase === "trying") {
+      this.#playback.later(() => this.#goOn(hasWaited), 0);
+    } else if (state.phase === "showing") {
+      this.#playback.later(() => this.#showOn(task), 0);
+    } else if (this.#state?.exercise?.solvedSteps.includes(this.#state.at) === false) {
+      // A solved task has no code if grading refused it, or if the browser keeps none.
+      this.#handIn();
+    }
+  }
+
+  /** In the exam, the progress decides whether an answer is final. Another tab may have given a different one. */
+  #takeUpAnswer(question: Question, { chosen, guessed }: Standing["state"]): void {
+    const { place, recalled, solved } = this.#state ?? {};
+    if (recalled && solved !== !wrongIn(question, chosen)) {
+      return;
+    }
+    this.#change({ chosen });
+    const isRevealed = place?.chapter === EXAM ? recalled && !place.blind : guessed;
+    if (isRevealed) {
+      this.#change({ guessed: true, recalled: false, solved: false });
+      this.showOutcome();
+      if (this.#state?.phase === "showing") {
+        this.skipToVerdict();
       }
     }
   }
@@ -451,7 +505,7 @@ export class Attempt {
     } else if (task.guess) {
       const wrong = wrongIn(task.guess, state.chosen);
       this.#change({ phase: "waiting", solved: !wrong, notYet: wrong?.why });
-    } else if (next) {
+    } else if (next && !this.#playback.isWaiting) {
       this.#toShow = rest;
       this.#controller.attemptQuietly(next.do);
       this.#change({ did: () => moveText(next.do, task, state) });

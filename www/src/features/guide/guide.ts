@@ -11,13 +11,15 @@ import type { Controller } from "../../model/core/controller.js";
 import type { GuideListener } from "../../model/core/modules.js";
 import type { Frame } from "../../model/core/session.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { Attempt, type Standing } from "./attempt.js";
+import { Attempt } from "./attempt.js";
 import { EXAM } from "./chapters/course.js";
 import { School } from "./chapters/school.js";
 import { Homework } from "./exercise/homework.js";
 import type { GuideState, Place } from "./guide-state.js";
 import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
+import { Bookmark } from "./place/bookmark.js";
+import type { LeftStep } from "./place/kept-work.js";
 import { HASTES, type Haste, Playback } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
 import { StepChecks } from "./step-checks.js";
@@ -33,14 +35,13 @@ export class Guide implements GuideListener {
   readonly #controller: Controller;
   readonly #playback: Playback;
   readonly #attempt: Attempt;
+  readonly #bookmark: Bookmark;
   #checks: StepChecks | undefined;
   /** True while the guide is shown. A hidden guide does not control playback. */
   #open = false;
   /** The step that the next lesson begins with, and that lesson's place among the lessons. */
   #first = 0;
   #place: Place | undefined;
-  /** The attempt that was under way when the guide closed. It is taken up if the lessons go on at its step. */
-  #left: { readonly source: unknown; readonly attempt: Standing } | undefined;
   /** The student's work, if the lesson is an exercise. */
   readonly homework: Homework;
   readonly school: School;
@@ -52,9 +53,10 @@ export class Guide implements GuideListener {
   constructor(controller: Controller) {
     this.#controller = controller;
     this.#playback = new Playback(controller);
-    this.homework = new Homework(controller);
     this.school = new School(controller, (step, place) => this.beginAt(step, place));
+    this.homework = new Homework(controller, this.school.work);
     this.#attempt = new Attempt(controller, this.#playback, this.homework, this.school);
+    this.#bookmark = new Bookmark(controller, this.#attempt, this.school.work);
   }
 
   get haste(): Haste {
@@ -84,20 +86,17 @@ export class Guide implements GuideListener {
     const { run } = this.#controller;
     if (run && run !== this.#playback.run) {
       this.#begin(run);
+    } else if (this.#state?.exercise && this.school.work.isInTab) {
+      // The laboratory has had the same run, and may have changed it.
+      this.homework.reopen();
     } else {
-      this.#left = undefined;
+      this.#bookmark.follow();
     }
   }
 
   /** Stops guiding. The world stays at the shown moment. */
   close(): void {
-    const { exercise, place, guessed } = this.#state ?? {};
-    // An answer of the exam is in the progress. Taken up, it could count in another sitting.
-    const isRecorded = exercise || (guessed && place?.chapter === EXAM);
-    const attempt = this.#open && !isRecorded && this.#attempt.standing;
-    if (attempt) {
-      this.#left = { source: this.#controller.source, attempt };
-    }
+    this.#bookmark.leave();
     this.#open = false;
     // The status line may still describe one of the guide's own jumps in time. It now warns of the
     // lesson's timers, since an element with few controls has no other line for that.
@@ -116,6 +115,7 @@ export class Guide implements GuideListener {
   }
 
   #begin(run: RunningWorld): void {
+    const left = this.#bookmark.arriveAt(this.#place);
     this.#attempt.stop();
     this.#playback.begin(run);
     const source = this.#controller.source;
@@ -130,26 +130,30 @@ export class Guide implements GuideListener {
     });
     this.#place = undefined;
     if (exercise?.asksNumber) {
+      this.homework.startWithKeptNumber();
       return;
     }
-    const first = Math.min(this.#first, lesson.steps.length - 1);
+    const first = Math.min(exercise && left ? left.step : this.#first, lesson.steps.length - 1);
     this.#first = 0;
     const { at_us, from_us } = lesson.steps[first] ?? {};
-    const left = this.#left;
-    if (left && left.source === source && left.attempt.state.at === first) {
-      this.#left = undefined;
-      this.show(first);
-      this.#attempt.takeUp(left.attempt);
-      return;
-    }
-    if (place) {
-      this.#left = undefined;
-    }
-    // A step that begins at its own moment has nothing to play.
-    if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
+    if (left?.step === first && left.part === place?.part) {
+      this.#returnTo(left);
+    } else if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
+      // A step that begins at its own moment has nothing to play.
       this.show(first);
     } else if (first >= 0) {
       this.#playStep(first);
+    }
+    this.#bookmark.follow();
+  }
+
+  #returnTo({ step, isOver, attempt }: LeftStep): void {
+    this.show(step);
+    if (attempt) {
+      this.#attempt.takeUp(attempt);
+    }
+    if (isOver) {
+      this.#change({ phase: "over" });
     }
   }
 

@@ -9,19 +9,26 @@ import { shared } from "../../cluster/ui/styles/shared.css.js";
 import type { State } from "../../model/core/state.js";
 import type { GuidedController } from "./controller.js";
 import { factsStyles } from "./decide/facts.js";
+import { type WayDown, wayDown } from "./endings/way-down.js";
 import { studentStyles } from "./exercise/student.css.js";
 import { workFile } from "./exercise/student.js";
 import type { GuideState } from "./guide-state.js";
-import { buttons, isTrying } from "./panel/buttons.js";
+import { buttons } from "./panel/buttons.js";
 import { columnStyles } from "./panel/column.css.js";
 import { feedback, turn } from "./panel/feedback.js";
 import { flawNote, ruleNotes } from "./panel/flaw-note.js";
-import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "./panel/focus.js";
+import {
+  dropDescription,
+  focusMainControl,
+  isFocusFree,
+  isFocusInCluster,
+  pressArrow,
+} from "./panel/focus.js";
 import { guideStyles } from "./panel/raft-guide.css.js";
 import { relax, reveal } from "./panel/reveal.js";
 import { whereabouts } from "./panel/whereabouts.js";
 import { roomForCaptions, stepWords } from "./panel/words.js";
-import { asksQuestion, isFigure, questionOf } from "./state.js";
+import { asksQuestion, isFigure, isTrying, questionOf } from "./state.js";
 import { nameStyles } from "./step-text.js";
 
 /** The button “More” is shown only if at least this many pixels of text are hidden. */
@@ -29,7 +36,7 @@ const HIDDEN_PX_MIN = 3;
 
 export class RaftGuide extends Part {
   declare controller: GuidedController;
-  static override properties = { hasMore: { state: true }, hidesEnding: { state: true } };
+  static override properties = { hasMore: { state: true }, toEnding: { state: true } };
   static override readonly draws = [
     "guide",
     "coursePage",
@@ -49,8 +56,8 @@ export class RaftGuide extends Part {
 
   /** True if the buttons at the lower edge hide some of the text. */
   declare private hasMore: boolean | undefined;
-  /** True if most of the second of two stacked endings is below the buttons. */
-  declare private hidesEnding: boolean | undefined;
+  /** The way to the next piece of two stacked endings, if one is below the buttons. */
+  declare private toEnding: WayDown | undefined;
   /** The state that was rendered last. */
   #rendered: GuideState | undefined;
   /** True if the focus was in this part before an update. */
@@ -107,8 +114,12 @@ export class RaftGuide extends Part {
     this.toggleAttribute("compares", controller.guide.school.hidesStageAt(state));
     // “Next” would lead past an ending that the reader has not seen.
     const toEnding =
-      endings && this.hidesEnding
-        ? ({ label: harm.with_rule_on, look: "down", press: this.#scrollToEnd } as const)
+      endings && this.toEnding
+        ? ({
+            label: this.toEnding.leadsToSecond ? harm.with_rule_on : words.more_below,
+            look: "down",
+            press: this.#scrollToEnding,
+          } as const)
         : undefined;
     const text = html`${stepWords(controller, state)}${catchUpNote(controller.state)}`;
     return html`${whereabouts(controller, state)}
@@ -120,8 +131,8 @@ export class RaftGuide extends Part {
         ${this.hasMore && !toEnding ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore, toEnding)}
       </div>
-      <div class="feedback" role="status">
-        <div class="answer">${feedback(controller.guide, state)}</div>
+      <div class="feedback" role="status" aria-atomic="false">
+        <div class="answer" @toggle=${this.#hintsToggled}>${feedback(controller.guide, state)}</div>
         ${turn(controller.guide, state)}
       </div>
       ${workFile(controller.guide.homework, state)}`;
@@ -149,8 +160,9 @@ export class RaftGuide extends Part {
       hasArrived || before.reached !== state.reached || before.textUs !== state.textUs;
     if (isNewScreen) {
       this.scrollTop = 0;
+      dropDescription(this);
     }
-    this.#keepFocus(state, isNewScreen, before?.solved !== state.solved);
+    this.#keepFocus(state, isNewScreen, before?.solved !== state.solved, before === undefined);
     this.#revealFeedback();
     this.#measure();
     void this.#measureAfterPictures();
@@ -166,14 +178,19 @@ export class RaftGuide extends Part {
     }
   }
 
-  #keepFocus(state: GuideState, isNewScreen: boolean, isNewlySolved: boolean): void {
+  #keepFocus(
+    state: GuideState,
+    isNewScreen: boolean,
+    isNewlySolved: boolean,
+    hasAppeared: boolean,
+  ): void {
     const focused = this.shadowRoot?.activeElement;
     const isLost = this.#hadFocus && (!focused || focused.matches(":disabled"));
     const isAsked = this.#hadFocus && isNewScreen && questionOf(state) !== undefined;
     const isOffered =
       this.controller.guide.ownsPage && (isNewScreen || isNewlySolved) && isFocusFree();
     if (isLost || isAsked || isOffered || this.#hasReturned) {
-      void focusMainControl(this);
+      void focusMainControl(this, hasAppeared);
     }
     this.#hasReturned = false;
   }
@@ -196,17 +213,24 @@ export class RaftGuide extends Part {
     const hiddenPx = this.scrollHeight - this.clientHeight - this.scrollTop;
     this.toggleAttribute("scrolled", this.scrollTop > 0);
     this.hasMore = isAtEdge && hiddenPx >= HIDDEN_PX_MIN;
-    const endings = this.renderRoot.querySelector("raft-endings")?.shadowRoot;
-    const second = endings?.querySelector("canvas:last-of-type")?.getBoundingClientRect();
-    this.hidesEnding = this.hasMore && act && second && second.top + second.height / 2 > act.top;
+    this.toEnding = this.hasMore && act ? wayDown(this, act.top) : undefined;
   }
+
+  /** The event of the list of hints does not bubble. */
+  readonly #hintsToggled = {
+    capture: true,
+    handleEvent: ({ currentTarget }: Event) => {
+      reveal(this, currentTarget as HTMLElement);
+      this.#measure();
+    },
+  };
 
   readonly #scrollOn = () => {
     const covered = this.renderRoot.querySelector(".act")?.clientHeight ?? 0;
     this.scrollBy({ top: 0.5 * (this.clientHeight - covered) });
   };
 
-  readonly #scrollToEnd = () => this.scrollBy({ top: this.scrollHeight });
+  readonly #scrollToEnding = () => this.scrollBy({ top: this.toEnding?.px ?? 0 });
 
   readonly #explore = () => {
     this.dispatchEvent(new CustomEvent("explore", { bubbles: true, composed: true }));

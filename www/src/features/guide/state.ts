@@ -37,6 +37,13 @@ export function asksQuestion({ lesson, at, reached, phase }: GuideState): boolea
   return phase !== "left" && (reached || lesson.steps[at]?.task?.guess !== undefined);
 }
 
+/** True while the learner works towards the goal of a task. */
+export function isTrying({ lesson, at, solved, reached, phase }: GuideState): boolean {
+  const task = lesson.steps[at]?.task;
+  const isOpen = task !== undefined && !task.guess && !solved && !reached;
+  return isOpen && (phase === "waiting" || phase === "trying");
+}
+
 /** True if the current screen should show the form that writes a value to the cluster. */
 export function hasForm(state: GuideState): boolean {
   const { may = [], task } = state.lesson.steps[state.at] ?? {};
@@ -78,6 +85,12 @@ export const FRESH = {
   ended: false,
   corrected: false,
 } as const;
+
+/** Returns the fields that an attempt changes. The others follow from the lesson and the step. */
+export function ofAttempt(state: GuideState) {
+  const { lesson, isOwn, mistake, at, place, topics, exercise, ...changing } = state;
+  return changing;
+}
 
 /** True if choosing an answer also submits it: in “Be a replica”, and in a question that plays nothing. */
 export function answersAtOnce({ lesson, at }: GuideState): boolean {

@@ -118,6 +118,8 @@ export interface Rule {
 export interface Stop {
   readonly place: Place;
   readonly step: number;
+  /** True if the learner has gone past the lesson's parts, to its quiz. Only the chapter counts then. */
+  readonly isAtQuiz?: boolean;
 }
 
 /** The index of the exam, which follows the ten lessons. */
@@ -137,6 +139,11 @@ export function stepName(part: number, step: number): string {
 export function placeText({ chapter, part, blind }: Place, step = 0): string {
   const lesson = chapter < EXAM ? `lesson-${chapter + 1}` : `exam-${blind ? "before" : "after"}`;
   return step === 0 ? `${lesson}.${part + 1}` : `${lesson}.${stepName(part, step)}`;
+}
+
+/** Returns the name of the kept work at a place. A lesson has one attempt under way, and the exam one for each question. */
+export function workNameAt(place: Place): string {
+  return place.chapter === EXAM ? placeText(place) : `lesson-${place.chapter + 1}`;
 }
 
 /**

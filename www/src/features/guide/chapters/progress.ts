@@ -3,7 +3,7 @@
  * It can be saved as a file or a link. Only Raftarium's own page also keeps it in the browser.
  */
 import type { Place } from "../guide-state.js";
-import { destinationIn, EXAM, placeText, type Stop } from "./course.js";
+import { destinationIn, EXAM, pageIn, pageText, placeText, type Stop } from "./course.js";
 import { type Answers, ExamRecord, type SavedAnswers } from "./exam-record.js";
 
 export type { Answers };
@@ -24,7 +24,7 @@ export interface Saved {
   /** The numbers of the completed lessons. If this is missing, `COMPLETING_PARTS` decides. */
   readonly done?: readonly number[];
   /**
-   * The address of the step at which the learner left each lesson. The most recently visited lesson
+   * The address of the step or the quiz at which the learner left each lesson. The most recently visited lesson
    * is last.
    */
   readonly stops?: readonly string[];
@@ -58,8 +58,10 @@ export function savedIn(text: string): Saved | undefined {
 
 /** Reads the progress in an address, as `Progress.code` writes it. */
 export function savedAt(address: string): Saved | undefined {
-  const [, masks, before = "", after = "", done] =
-    /progress_([\da-z.]*)_([-01]*)_([-01]*)(?:_d([\da-z]+))?/.exec(address) ?? [];
+  const [, masks, before = "", after = "", done, stops] =
+    /progress_([\da-z.]*)_([-01]*)_([-01]*)(?:_d([\da-z]+))?(?:_s([-.\da-z]*[\da-z]))?/.exec(
+      address,
+    ) ?? [];
   if (masks === undefined) {
     return undefined;
   }
@@ -71,7 +73,26 @@ export function savedAt(address: string): Saved | undefined {
     before: answers(before),
     after: answers(after),
     ...(done === undefined ? {} : { done: numbersIn(done) }),
+    stops: stops?.split("-").map((stop) => `lesson-${stop}`) ?? [],
   };
+}
+
+export function quizStop(chapter: number): Stop {
+  return { place: { chapter, part: NOT_BEGUN }, step: 0, isAtQuiz: true };
+}
+
+function stopText({ place, step, isAtQuiz }: Stop): string {
+  return isAtQuiz ? pageText({ kind: "quiz", chapter: place.chapter }) : placeText(place, step);
+}
+
+/** Reads an address that `stopText` has written. */
+function stopAtAddress(text: string): Stop | undefined {
+  const page = pageIn(text);
+  if (page?.kind === "quiz") {
+    return quizStop(page.chapter);
+  }
+  const { chapter = EXAM, part = NOT_BEGUN, step = 0 } = destinationIn(text) ?? {};
+  return chapter >= 0 && chapter < EXAM ? { place: { chapter, part }, step } : undefined;
 }
 
 /** Writes a set of small numbers as bits, in base 36. */
@@ -160,9 +181,13 @@ export class Progress {
     return this.#stops;
   }
 
-  /** The stop to continue at: the latest one in a lesson that is not done. */
+  /** The stop to continue at: the latest one in a lesson that is not done, or at a quiz. */
   get currentStop(): Stop | undefined {
-    return this.#stops.findLast(({ place }) => !this.isDone(place.chapter));
+    return this.#stops.findLast((stop) => this.#isUnfinished(stop));
+  }
+
+  #isUnfinished({ place, isAtQuiz }: Stop): boolean {
+    return isAtQuiz === true || !this.isDone(place.chapter);
   }
 
   stopAt(stop: Stop): void {
@@ -235,13 +260,13 @@ export class Progress {
       after: after.result,
       retakes: hasRetake && { before: before.retake, after: after.retake },
       done: [...this.#done].sort((a, b) => a - b),
-      stops: this.#stops.map(({ place, step }) => placeText(place, step)),
+      stops: this.#stops.map(stopText),
     });
   }
 
   /**
    * The progress, encoded as a short string for a link: the solved parts of each lesson, both
-   * exams, and the completed lessons.
+   * exams, the completed lessons, and the stops.
    */
   get code(): string {
     const lessons: number[][] = [];
@@ -255,12 +280,13 @@ export class Progress {
         .map((right) => (right === undefined ? "-" : Number(right)))
         .join(""),
     );
-    return `progress_${masks}_${exams.join("_")}_d${maskOf(this.#done)}`;
+    const stops = this.#stops.map((stop) => stopText(stop).replace("lesson-", "")).join("-");
+    return `progress_${masks}_${exams.join("_")}_d${maskOf(this.#done)}${stops && `_s${stops}`}`;
   }
 
-  /** Adds the progress in an address. Returns false if the address has none. */
-  readCode(code: string): boolean {
-    return this.#add(savedAt(code));
+  /** Adds the progress in an address, as `read` adds that in a file. Returns false if the address has none. */
+  readCode(code: string, isFurther?: IsFurther): boolean {
+    return this.#add(savedAt(code), isFurther);
   }
 
   /**
@@ -300,6 +326,10 @@ export class Progress {
     if (!saved) {
       return;
     }
+    // An older file must not lead back to the quiz of a lesson that the learner has done since.
+    const stops = (saved.stops ?? [])
+      .flatMap((text) => stopAtAddress(String(text)) ?? [])
+      .filter(({ place, isAtQuiz }) => !(isAtQuiz && this.isDone(place.chapter)));
     for (const place of saved.solved) {
       if (typeof place === "string" && /^(?:[1-9]|10)\.[1-4]?\d$/.test(place)) {
         this.#solved.add(place);
@@ -311,7 +341,7 @@ export class Progress {
         this.#done.add(lesson);
       }
     }
-    this.#takeStops(saved.stops ?? [], isFurther);
+    this.#takeStops(stops, isFurther);
     for (const sitting of SITTINGS) {
       if (!this.#exams[sitting].add(saved[sitting], saved.retakes?.[sitting])) {
         this.#hasSkippedAnswers = true;
@@ -320,14 +350,8 @@ export class Progress {
   }
 
   /** Moves the learner on within each lesson, and to a later lesson, but never back. */
-  #takeStops(texts: readonly string[], isFurther: IsFurther): void {
-    const saved = new Map<number, Stop>();
-    for (const text of texts) {
-      const { chapter = EXAM, part = NOT_BEGUN, step = 0 } = destinationIn(String(text)) ?? {};
-      if (chapter >= 0 && chapter < EXAM) {
-        saved.set(chapter, { place: { chapter, part }, step });
-      }
-    }
+  #takeStops(stops: readonly Stop[], isFurther: IsFurther): void {
+    const saved = new Map(stops.map((stop) => [stop.place.chapter, stop]));
     const own = this.#stops.map((stop) => {
       const other = saved.get(stop.place.chapter);
       return other && isFurther(other, stop) ? other : stop;
@@ -336,7 +360,7 @@ export class Progress {
     const added = [...saved.values()].filter(({ place }) => !ownChapters.includes(place.chapter));
     this.#stops = [...added, ...own];
 
-    const wanted = [...saved.keys()].findLast((chapter) => !this.isDone(chapter));
+    const wanted = stops.findLast((stop) => this.#isUnfinished(stop))?.place.chapter;
     const stop = this.#stops.find(({ place }) => place.chapter === wanted);
     if (stop && stop.place.chapter > (this.currentStop?.place.chapter ?? -1)) {
       this.#stops = [...this.#stopsOutside(stop.place.chapter), stop];

@@ -5,6 +5,7 @@ import { enterCore } from "../../../base/wasm/load.js";
 import type { Controller } from "../../../model/core/controller.js";
 import type { State } from "../../../model/core/state.js";
 import type { WorldSource } from "../../../model/core/world/running-world.js";
+import type { Guesses } from "../../authoring/logs/answers.js";
 import {
   type CoursePage,
   type GuideState,
@@ -12,15 +13,18 @@ import {
   TOPICS,
   type Topic,
 } from "../guide-state.js";
+import { KeptWork } from "../place/kept-work.js";
 import {
   type Chapter,
   type DeadEnd,
   type Destination,
   type Endings,
   EXAM,
+  pageText,
   type Screen,
   type Stop,
   stepName,
+  workNameAt,
 } from "./course.js";
 import { ALL_CHAPTERS } from "./loading.js";
 import {
@@ -32,7 +36,7 @@ import {
   type Theme,
   themesOf,
 } from "./outline.js";
-import { Progress, type Sitting } from "./progress.js";
+import { Progress, quizStop, type Sitting } from "./progress.js";
 
 /** The learner's progress, which all elements of a page share. */
 const progress = new Progress();
@@ -43,6 +47,7 @@ export class School {
   /** The lessons and the exam. Until `load` has finished, this is lesson 1 alone. */
   chapters: readonly Chapter[] = [firstLesson];
   readonly progress = progress;
+  readonly work = new KeptWork();
   /** True if the page shows a screen of its own before lesson 1. */
   hasOpening = false;
   /** The step that waits for the lessons' download. */
@@ -180,6 +185,13 @@ export class School {
       : undefined;
   }
 
+  /** True for a question of the exam that has an answer in the current sitting, final or not. */
+  isAnsweredAt(place: Place | undefined): boolean {
+    return (
+      place?.chapter === EXAM && progress.exam(sittingAt(place)).current[place.part] !== undefined
+    );
+  }
+
   /** Returns the first part of a chapter. */
   startOf(chapter: number, blind = false): Place {
     const file = this.chapters[chapter];
@@ -199,7 +211,7 @@ export class School {
   stopIn(chapter: number): Stop {
     const stop = progress.stops.find(({ place }) => place.chapter === chapter);
     const start = this.startOf(chapter);
-    return stop && this.#source(stop.place)
+    return stop && (stop.isAtQuiz ? this.chapters[chapter]?.quiz : this.#source(stop.place))
       ? stop
       : { place: start, step: this.stepFrom(start, -1, 1) };
   }
@@ -229,6 +241,12 @@ export class School {
     return source !== undefined;
   }
 
+  /** Opens a step without the attempt that the learner has left there. */
+  openAfresh({ place, step }: Stop): void {
+    this.work.set("step", workNameAt(place), undefined);
+    this.open(place, step);
+  }
+
   /** Opens the step that an address names. Returns false if the loaded chapters have no such part. */
   openAt({ chapter, part, step, blind }: Destination): boolean {
     const start = this.startOf(chapter, blind);
@@ -242,6 +260,10 @@ export class School {
   sit(sitting: Sitting): boolean {
     if (this.isLoaded && this.openQuestion(sitting) === undefined) {
       progress.beginRetake(sitting);
+      for (const { part } of this.sectionsOf(EXAM)) {
+        const question = workNameAt({ chapter: EXAM, part, blind: sitting === "before" });
+        this.work.set("step", question, undefined);
+      }
     }
     const part = this.openQuestion(sitting) ?? 0;
     return this.open({ chapter: EXAM, part, blind: sitting === "before" });
@@ -272,21 +294,19 @@ export class School {
 
   /** Opens a lesson where the learner left it. */
   resume(chapter: number): void {
-    const { place, step } = this.stopIn(chapter);
-    const { guide } = this.#controller.state;
-    if (this.followsOpening(place) && !progress.has(place)) {
+    const { place, step, isAtQuiz } = this.stopIn(chapter);
+    if (isAtQuiz) {
+      this.#openQuiz(chapter);
+    } else if (this.followsOpening(place) && !progress.has(place)) {
       this.openPage({ kind: "opening" });
-    } else if (
-      guide?.place?.chapter === chapter &&
-      guide.place.part === place.part &&
-      guide.at === step
-    ) {
-      // An attempt that is under way is kept.
-      this.#controller.set({ coursePage: undefined });
-      progress.stopAt({ place, step });
     } else {
       this.open(place, step);
     }
+  }
+
+  #openQuiz(chapter: number): void {
+    progress.stopAt(quizStop(chapter));
+    this.openPage({ kind: "quiz", chapter });
   }
 
   openPage(coursePage: CoursePage): void {
@@ -304,7 +324,7 @@ export class School {
     } else if (chapter === EXAM) {
       this.openPage({ kind: "exam" });
     } else if (file?.quiz && !file.practice?.includes(place.part + 1)) {
-      this.openPage({ kind: "quiz", chapter });
+      this.#openQuiz(chapter);
     } else {
       this.openRule(chapter);
     }
@@ -337,12 +357,54 @@ export class School {
 
   /** Adds the progress in a file, whose stops are compared in the loaded lessons. Returns false for any other text. */
   addProgress(text: string): boolean {
-    return progress.read(text, (stop, other) => {
-      const file = this.chapters[stop.place.chapter];
-      const order = file ? orderOf(file) : [];
-      const parts = order.indexOf(stop.place.part) - order.indexOf(other.place.part);
-      return parts > 0 || (stop.place.part === other.place.part && stop.step > other.step);
-    });
+    return progress.read(text, this.#isFurther);
+  }
+
+  /** Adds the progress in an address. Returns false if the address has none. */
+  addProgressAt(address: string): boolean {
+    const hasProgress = progress.readCode(address, this.#isFurther);
+    if (hasProgress && !this.isLoaded) {
+      // Only the loaded lessons can compare two stops, so the link is then added again.
+      void ALL_CHAPTERS.loadOrReport(() => undefined).then((chapters) => {
+        this.chapters = chapters;
+        progress.undoAdding();
+        progress.readCode(address, this.#isFurther);
+      });
+    }
+    return hasProgress;
+  }
+
+  readonly #isFurther = (stop: Stop, other: Stop): boolean => {
+    if (stop.isAtQuiz || other.isAtQuiz) {
+      return !other.isAtQuiz;
+    }
+    const file = this.chapters[stop.place.chapter];
+    const order = file ? orderOf(file) : [];
+    const parts = order.indexOf(stop.place.part) - order.indexOf(other.place.part);
+    return parts > 0 || (stop.place.part === other.place.part && stop.step > other.step);
+  };
+
+  /** Erases the progress and the kept work. Returns a function that brings both back. */
+  forget(): () => void {
+    const { text } = progress;
+    progress.forget();
+    const work = this.work.forget();
+    return () => {
+      progress.restore(text);
+      this.work.restore(work);
+    };
+  }
+
+  /** Keeps the answers to a lesson's quiz, or with `seed` to a table for practice. */
+  keepGuesses(chapter: number, seed: number | undefined, guesses: Guesses): void {
+    this.work.set("quiz", pageText({ kind: "quiz", chapter, seed }), guesses);
+    if (seed === undefined) {
+      progress.stopAt(quizStop(chapter));
+    }
+  }
+
+  guessesAt(chapter: number, seed: number | undefined): Guesses | undefined {
+    return this.work.get("quiz", pageText({ kind: "quiz", chapter, seed }));
   }
 
   #follow(before: State, after: State): void {
@@ -360,7 +422,7 @@ export class School {
       }
       return;
     }
-    if (guide.place !== before.guide?.place || guide.at !== before.guide.at) {
+    if (guide.lesson !== before.guide?.lesson || guide.at !== before.guide.at) {
       this.#recordStop(guide.place, guide.at);
     }
     if (guide.solved && !before.guide?.solved && !guide.shown) {
@@ -372,15 +434,22 @@ export class School {
     // Don't record progress for the very first screen, so that the next visit still counts as a
     // first visit.
     const isFirstScreen = place.chapter === 0 && step === 0 && place.part === this.startOf(0).part;
-    if (!isFirstScreen || !progress.isEmpty) {
+    // A look back at a lesson that is done leaves its quiz up next.
+    const awaitsQuiz = progress.isDone(place.chapter) && this.stopIn(place.chapter).isAtQuiz;
+    if (!awaitsQuiz && (!isFirstScreen || !progress.isEmpty)) {
       progress.stopAt({ place, step });
     }
   }
 
   #recordSolution(place: Place, { lesson, at }: GuideState): void {
-    if (at === lastTaskIn(lesson.steps)) {
-      progress.solve(place, this.isLastTask(place, at));
+    if (at !== lastTaskIn(lesson.steps)) {
+      return;
     }
+    const completesLesson = this.isLastTask(place, at);
+    if (completesLesson && !progress.isDone(place.chapter) && this.chapters[place.chapter]?.quiz) {
+      progress.stopAt(quizStop(place.chapter));
+    }
+    progress.solve(place, completesLesson);
   }
 
   #recordAnswer(place: Place, { lesson, at, chosen }: GuideState): void {

@@ -1,6 +1,7 @@
 /** Exercises: lessons with tasks that a teacher hands out in a link, a tag or a file. */
 import { exerciseLink } from "../../../../pkg/raftarium.js";
 import { enterCore, plain } from "../../../base/wasm/load.js";
+import { fingerprint } from "../../../cluster/ui/storage.js";
 import type { WorldSource } from "../../../model/core/world/running-world.js";
 import type { Script, Task } from "../guide-state.js";
 
@@ -40,6 +41,11 @@ export function fragmentOf(source: WorldSource): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Returns a short name for the work on a scenario or an exercise. An exercise's file and its link get the same name. */
+export function workNameOf(source: string): string {
+  return isExercise(source) ? fingerprint(fragmentOf(source) ?? source) : fingerprint(source);
 }
 
 export interface GradedTask {

@@ -16,19 +16,15 @@ import { enterCore, openLink, plain } from "../../../base/wasm/load.js";
 import type { Controller } from "../../../model/core/controller.js";
 import type { RunningWorld, WorldSource } from "../../../model/core/world/running-world.js";
 import type { Exercise, Script } from "../guide-state.js";
+import type { KeptWork } from "../place/kept-work.js";
 import { changeGuide } from "../state.js";
-import { fragmentOf, gradedTasks, isExercise, pointsOf } from "./exercise.js";
+import { fragmentOf, gradedTasks, isExercise, pointsOf, workNameOf } from "./exercise.js";
 import { keepCode, keptCodes } from "./kept.js";
 import { type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
-/** An exercise as it was handed out, and the number with which a student works on it. */
-export interface Assignment {
-  readonly exercise: WorldSource;
-  readonly number: string | undefined;
-}
-
 export class Homework {
   readonly #controller: Controller;
+  readonly #work: KeptWork;
   /** The exercise as the teacher handed it out, and as it runs with the student's number. */
   #handedOut: WorldSource | undefined;
   #running: WorldSource | undefined;
@@ -41,8 +37,9 @@ export class Homework {
   /** True if solutions are kept in the browser. Only Raftarium's own page does that. */
   keepsInBrowser = false;
 
-  constructor(controller: Controller) {
+  constructor(controller: Controller, work: KeptWork) {
     this.#controller = controller;
+    this.#work = work;
   }
 
   /**
@@ -68,7 +65,8 @@ export class Homework {
    * Opens the exercise with the seed that is derived from this student number. Solutions made with
    * another number do not count.
    */
-  start(number: string, handedOut = this.#handedOut): void {
+  start(number: string): void {
+    const handedOut = this.#handedOut;
     const seed = enterCore(() => seedOfNumber(number));
     if (handedOut === undefined || seed === undefined) {
       return;
@@ -78,23 +76,23 @@ export class Homework {
       this.#reset(handedOut, own, number);
     }
     this.#number = number;
+    if (this.#work.isInTab) {
+      this.#work.set("number", workNameOf(String(handedOut)), number);
+    }
     this.#controller.open(own);
   }
 
-  /** Returns the assignment that a running exercise belongs to. */
-  assignmentOf(source: WorldSource): Assignment {
-    return source === this.#running
-      ? { exercise: this.#handedOut ?? source, number: this.#number }
-      : { exercise: source, number: undefined };
+  /** Starts with the number that the student has entered for this exercise in this tab, if any. */
+  startWithKeptNumber(): void {
+    const number = this.#work.get("number", workNameOf(String(this.#handedOut)));
+    if (number !== undefined) {
+      this.start(number);
+    }
   }
 
-  /** Opens an assignment again, with the solutions that the browser has kept. */
-  resume({ exercise, number }: Assignment): void {
-    if (number === undefined) {
-      this.#controller.open(exercise);
-    } else {
-      this.start(number, exercise);
-    }
+  /** Returns a running exercise as it was handed out. */
+  handedOutAs(source: WorldSource): WorldSource {
+    return source === this.#running ? (this.#handedOut ?? source) : source;
   }
 
   /** Shows the form for the student number again. */

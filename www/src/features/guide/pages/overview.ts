@@ -62,10 +62,10 @@ function continueButton(school: School): BigButton {
  */
 function positionIn(school: School, chapter: number): { screen: number; count: number } {
   const sections = school.sectionsOf(chapter);
-  const { place, step } = school.stopIn(chapter);
+  const { place, step, isAtQuiz } = school.stopIn(chapter);
   const steps = stepsIn(sections);
   return {
-    screen: Math.min(screenOf(sections, place.part, step), steps),
+    screen: isAtQuiz ? steps : Math.min(screenOf(sections, place.part, step), steps),
     count: steps + school.screensAfter(chapter),
   };
 }

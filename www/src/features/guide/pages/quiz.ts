@@ -3,6 +3,7 @@ import { html } from "lit";
 import guideWords from "../../../../../src/text/en/guide.json" with { type: "json" };
 import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
+import type { Guesses } from "../../authoring/logs/answers.js";
 import { practiceTable } from "../../authoring/logs/practice.js";
 import { stepsIn } from "../chapters/outline.js";
 import type { School } from "../chapters/school.js";
@@ -18,7 +19,7 @@ export function quizPage(school: School, chapter: number, rows: readonly string[
       <p>${words.quiz_about}</p>`,
     buttons: html`${bigButton({ label: guideWords.next, look: "forward", press })}
       ${backRow(() => school.openLastStep(chapter))}`,
-    main: table(rows),
+    main: table(school, chapter, undefined, rows),
   };
 }
 
@@ -35,10 +36,11 @@ export function practicePage(
       <p>${words.quiz_about}</p>`,
     buttons: html`${bigButton({ label: words.another_table, look: "forward", press })}
       ${backRow(() => school.openPage({ kind: "end", chapter }))}`,
-    main: table(practiceTable(replicas, seed)),
+    main: table(school, chapter, seed, practiceTable(replicas, seed)),
   };
 }
 
-function table(rows: readonly string[]) {
-  return html`<raft-logs quiz>${rows.join("\n")}</raft-logs>`;
+function table(school: School, chapter: number, seed: number | undefined, rows: readonly string[]) {
+  const keep = (guesses: Guesses) => school.keepGuesses(chapter, seed, guesses);
+  return html`<raft-logs quiz .firstGuesses=${school.guessesAt(chapter, seed)} .onGuess=${keep}>${rows.join("\n")}</raft-logs>`;
 }

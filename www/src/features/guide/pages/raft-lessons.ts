@@ -30,7 +30,7 @@ import { type Sheet, sheet } from "./sheet.js";
 
 export class RaftLessons extends Part {
   declare controller: GuidedController;
-  static override properties = { said: { state: true }, forgotten: { state: true } };
+  static override properties = { said: { state: true }, undoForget: { state: true } };
   static override readonly draws = ["coursePage", "shipped"] as const;
   static override styles = [shared, columnStyles, pictureStyles, lessonsStyles];
 
@@ -38,8 +38,8 @@ export class RaftLessons extends Part {
   declare private said: string | undefined;
   /** The reason why the lessons could not be downloaded. */
   #failure: string | undefined;
-  /** The progress that “Forget” has erased, for “Undo”. */
-  declare private forgotten: string | undefined;
+  /** Brings back what “Forget” has erased. */
+  declare private undoForget: (() => void) | undefined;
   #rendered: CoursePage | undefined;
   /**
    * True if the focus was inside the `<raft-cluster>` when the current page (such as the exam) was
@@ -74,7 +74,7 @@ export class RaftLessons extends Part {
     if (before.coursePage !== after.coursePage) {
       this.#hadFocus = isFocusInCluster(this);
       this.said = undefined;
-      this.forgotten = undefined;
+      this.undoForget = undefined;
     }
   }
 
@@ -103,7 +103,7 @@ export class RaftLessons extends Part {
       this.#rendered = state.coursePage;
       this.scrollTop = 0;
       if (this.#hadFocus || (guide.ownsPage && isFocusFree())) {
-        void focusMainControl(this);
+        void focusMainControl(this, true);
       }
     }
   }
@@ -138,11 +138,12 @@ export class RaftLessons extends Part {
 
   /** Returns the controls that save, open and forget the progress. */
   #keeping() {
-    const { isKept, isEmpty, hasSkippedAnswers, hasAdded } = this.#progress;
+    const { isKept, hasSkippedAnswers, hasAdded } = this.#progress;
+    const isEmpty = this.#progress.isEmpty && this.controller.guide.school.work.isEmpty;
     const said = this.said ?? (hasAdded && words.progress_added);
     const hasLinks = this.controller.sharing.base !== undefined;
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
-    const canUndo = this.forgotten !== undefined;
+    const canUndo = this.undoForget !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
       <output>${joined("sentences", [said, hasSkippedAnswers && words.own_answers_kept])}</output>
       <p>${isKept ? kept : words.progress_not_kept}</p>
@@ -178,24 +179,23 @@ export class RaftLessons extends Part {
       const isRead = this.controller.guide.school.addProgress(await lossyText(file));
       this.controller.platform.resumeLanguage?.();
       this.said = say(isRead ? words.progress_read : words.not_progress, { file: file.name });
-      this.forgotten = undefined;
+      this.undoForget = undefined;
       this.requestUpdate();
     }
   };
 
   readonly #forget = () => {
-    this.forgotten = this.#progress.text;
-    this.#progress.forget();
+    this.undoForget = this.controller.guide.school.forget();
     this.said = words.forgotten;
   };
 
   readonly #undo = () => {
-    if (this.forgotten === undefined) {
-      this.#progress.undoAdding();
+    if (this.undoForget) {
+      this.undoForget();
     } else {
-      this.#progress.restore(this.forgotten);
+      this.#progress.undoAdding();
     }
-    this.forgotten = undefined;
+    this.undoForget = undefined;
     this.said = words.restored;
   };
 }

@@ -40,7 +40,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
       <p>${guideWords.next_is}${space()}<b>${translated(next?.title ?? "")}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
     note: html`<p class="links">
-      ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}
+      ${lastTask ? html`<button class="link" @click=${() => school.openAfresh(lastTask)}>${words.try_last_task}</button>` : nothing}
       <button class="link" @click=${() => school.openPage({ kind: "rules" })}>${words.all_rules}</button>
     </p>
       ${practice(school, chapter)}

@@ -16,7 +16,7 @@ import type { GuidedController } from "../controller.js";
 import { exerciseButtons, numberForm } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState } from "../guide-state.js";
-import { answersAtOnce, isFigure, questionOf } from "../state.js";
+import { answersAtOnce, isFigure, isTrying, questionOf } from "../state.js";
 import { type BigButton, bigButton } from "./big-button.js";
 import { hasMissedLastTask } from "./feedback.js";
 
@@ -133,13 +133,6 @@ function besideBack(guide: Guide, state: GuideState) {
         </button>
         ${onwards(words.skip)}`
     : html`<button class="plain again" aria-label=${words.watch_again} title=${words.watch_again} @click=${() => guide.again()}>${restartIcon}</button>`;
-}
-
-/** True while the learner works towards the goal of a task. */
-export function isTrying({ lesson, at, solved, reached, phase }: GuideState): boolean {
-  const task = lesson.steps[at]?.task;
-  const isOpen = task !== undefined && !task.guess && !solved && !reached;
-  return isOpen && (phase === "waiting" || phase === "trying");
 }
 
 function helpLabel({ lesson, at, hints }: GuideState): string {

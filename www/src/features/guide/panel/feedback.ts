@@ -2,7 +2,8 @@
  * Renders the feedback under the text: a verdict or a hint, and whether the learner should
  * act or watch.
  */
-import { html, nothing } from "lit";
+import { html, noChange, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { spelled, type Wording } from "../../../base/text/language.js";
@@ -13,16 +14,17 @@ import { codeField } from "../exercise/student.js";
 import type { Guide } from "../guide.js";
 import type { GuideState, Task } from "../guide-state.js";
 import { solutionText } from "../moves.js";
-import { lessonText, wrongIn } from "../state.js";
+import { isTrying, lessonText, wrongIn } from "../state.js";
 import { unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 
 export function feedback(guide: Guide, state: GuideState) {
-  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}`;
+  return html`${verdict(state)}${latestHint(state)}${soFar(state)}${allHints(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}`;
 }
 
+/** A new verdict gets a new paragraph, because a screen reader speaks only what is replaced. */
 function verdict(state: GuideState) {
-  const { lesson, at, phase, solved, hints, notYet, guessed, reached, place, did } = state;
+  const { lesson, at, phase, solved, notYet, guessed, reached, place, did } = state;
   const task = lesson.steps[at]?.task;
   if (!task || phase === "over" || (guessed && (phase === "showing" || place?.blind))) {
     return nothing;
@@ -34,18 +36,50 @@ function verdict(state: GuideState) {
     return success(state, task);
   }
   if (phase === "showing" && did) {
-    return html`<p class="hint">${sentences(state, did)}</p>`;
+    return keyed(spelled(did), html`<p class="hint">${sentences(state, did)}</p>`);
   }
-  if (notYet !== undefined && task.reads !== undefined && !state.ended) {
-    return html`<p class="hint">${sentences(state, state.outcome, notYet)}</p>`;
+  if (notYet === undefined) {
+    return nothing;
   }
-  if (notYet !== undefined) {
-    const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
-    return html`<p class="not"><b>${lead}</b>${space()}${sentences(state, state.outcome, notYet)}</p>`;
+  const reason = sentences(state, state.outcome, notYet);
+  const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
+  return keyed(
+    spelled(notYet),
+    task.reads !== undefined && !state.ended
+      ? html`<p class="hint">${reason}</p>`
+      : html`<p class="not"><b>${lead}</b>${space()}${reason}</p>`,
+  );
+}
+
+/** A verdict hides the hint only from the eye. A hint that left the page would be spoken again on its return. */
+function latestHint(state: GuideState) {
+  const { hints, notYet } = state;
+  const look = notYet === undefined ? "hint latest" : "unseen";
+  return hints > 0 && isTrying(state)
+    ? keyed(hints, html`<p class=${look}>${hintText(state, hints)}</p>`)
+    : nothing;
+}
+
+/**
+ * Lets the learner read every given hint again. The list opens by itself at a fresh start, from which the hints
+ * lead to the goal.
+ */
+function allHints(state: GuideState) {
+  const { hints, notYet, made, corrected } = state;
+  const hasUnseenHint = hints > (notYet === undefined ? 1 : 0);
+  if (!isTrying(state) || !hasUnseenHint) {
+    return nothing;
   }
-  return hints === 0 || reached || phase === "showing"
-    ? nothing
-    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b>${space()}${sentences(state, task.hints[hints - 1])}</p>`;
+  const isFresh = made.length === 0 && !corrected;
+  return html`<details class="hints" .open=${isFresh || noChange}>
+    <summary>${words.all_hints}</summary>
+    ${Array.from({ length: hints }, (_, index) => html`<p>${hintText(state, index + 1)}</p>`)}
+  </details>`;
+}
+
+function hintText(state: GuideState, hint: number) {
+  const hints = state.lesson.steps[state.at]?.task?.hints ?? [];
+  return html`<b>${say(words.hint_of, { hint, count: hints.length })}</b>${space()}${sentences(state, hints[hint - 1])}`;
 }
 
 function soFar(state: GuideState) {
@@ -131,8 +165,8 @@ function again(guide: Guide, state: GuideState) {
 
 /** True if the task that would complete the lesson is over without credit: after a wrong answer, or a shown solution. */
 export function hasMissedLastTask({ school }: Guide, state: GuideState): boolean {
-  const { lesson, at, place, guessed, solved, shown, phase } = state;
-  const isMissed = shown ? solved : guessed && !solved && !lesson.steps[at]?.ruling;
+  const { at, place, guessed, solved, shown, phase } = state;
+  const isMissed = shown ? solved : guessed && !solved;
   const isOpen = place && school.isLastTask(place, at) && !school.progress.isDone(place.chapter);
   return Boolean(isMissed && isOpen && phase === "waiting");
 }

@@ -27,13 +27,28 @@ export function isFocusFree(): boolean {
   return window.top === window && (activeElement?.matches('body, main, a[href="#learn"]') ?? true);
 }
 
-/** Focuses the choices of an open question, or else the big button, once the part is visible. */
-export async function focusMainControl(part: LitElement): Promise<void> {
+/**
+ * Focuses the choices of an open question, or else the big button, once the part is visible. A live region is silent
+ * while it appears, so with `describes` the control has the heading and the text as its description.
+ */
+export async function focusMainControl(part: LitElement, describes: boolean): Promise<void> {
   await clusterOf(part)?.updateComplete;
   const control = part.renderRoot.querySelector<HTMLElement>(".answers:has(:enabled), .big");
+  if (control && describes) {
+    const texts = [...part.renderRoot.querySelectorAll(".words > :is(h2, p):not(#how)")];
+    control.ariaDescription = texts.map(({ textContent }) => textContent.trim()).join("\n");
+    control.addEventListener("blur", () => dropDescription(part), { once: true });
+  }
   // On a touch screen, a focus ring on arrival is only noise.
   const quietly = matchMedia("(pointer: coarse)").matches && !isFocusInCluster(part);
   control?.focus({ preventScroll: true, ...(quietly ? { focusVisible: false } : {}) });
+}
+
+/** Removes the description that `focusMainControl` has given. */
+export function dropDescription(part: LitElement): void {
+  for (const control of part.renderRoot.querySelectorAll(".answers, .big")) {
+    control.ariaDescription = null;
+  }
 }
 
 /** Goes forward or back at an arrow key, if the focus is on the big button or one beside it. */

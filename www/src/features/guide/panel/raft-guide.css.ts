@@ -208,6 +208,15 @@ export const guideStyles = css`
     font-size: 1rem;
     line-height: 1.45;
   }
+  .hints summary {
+    padding-block: 0.25rem;
+    color: var(--_accent);
+    font-size: 0.875rem;
+    cursor: pointer;
+  }
+  .latest:has(~ .hints[open]) {
+    display: none;
+  }
   .answer .explanation {
     display: block;
     margin-block-start: 0.375rem;

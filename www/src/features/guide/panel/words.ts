@@ -1,5 +1,6 @@
 /** The heading and the text of the shown step. */
 import { html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
 import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
 import assigned from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../../../src/text/en/guide.json" with { type: "json" };
@@ -37,21 +38,36 @@ export function stepWords(controller: GuidedController, state: GuideState) {
       ${next ? html`<p>${words.next_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
   }
   if (state.textUs !== undefined) {
-    return html`<h2 class="muted">${unbroken(lessonText(state, lesson.title))}</h2>
-      <p>${unbroken(watchText(controller.guide.school, state))}</p>`;
+    const text = watchText(controller.guide.school, state);
+    return screen(lessonText(state, lesson.title), paragraph(text, unbroken(text)), "muted");
   }
   if (state.reached) {
-    return html`<h2>${state.shown ? lessons.what_happened : lessons.you_did_it}</h2>
-      <p>${stepText(controller, lessonText(state, step?.task?.happened) || lessons.goal_reached)}</p>
-      <p><b>${lessons.which_rule}</b></p>
-      ${choices(controller.guide, state, step?.task?.rule)}`;
+    const text = lessonText(state, step?.task?.happened) || lessons.goal_reached;
+    return screen(
+      state.shown ? lessons.what_happened : lessons.you_did_it,
+      html`${paragraph(text, stepText(controller, text))}
+        <p><b>${lessons.which_rule}</b></p>
+        ${choices(controller.guide, state, step?.task?.rule)}`,
+    );
   }
-  return html`<h2>${unbroken(lessonText(state, step?.title ?? lesson.title))}</h2>
-    <p>${stepText(controller, lessonText(state, step?.say))}</p>
-    ${mistakeNote(state)}
-    ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
-    ${choices(controller.guide, state, step?.task?.guess)}
-    ${step ? smallPrint(controller, state, step) : nothing}`;
+  const text = lessonText(state, step?.say);
+  return screen(
+    lessonText(state, step?.title ?? lesson.title),
+    html`${paragraph(text, stepText(controller, text))}
+      ${mistakeNote(state)}
+      ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
+      ${choices(controller.guide, state, step?.task?.guess)}
+      ${step ? smallPrint(controller, state, step) : nothing}`,
+  );
+}
+
+/** A screen reader speaks what is replaced. So a heading stays while its words do, and is otherwise replaced whole. */
+function screen(heading: string, body: unknown, look?: "muted") {
+  return html`${keyed(heading, html`<h2 class=${look ?? nothing}>${unbroken(heading)}</h2>`)} ${body}`;
+}
+
+function paragraph(text: string, content: unknown) {
+  return keyed(text, html`<p>${content}</p>`);
 }
 
 /**
@@ -103,15 +119,15 @@ function smallPrint({ guide: { school } }: GuidedController, state: GuideState, 
     !task.guess && used === 0 && meansText(step),
     isLimited && say(words.actions_left, { actions: left }),
     isLimited && used === 0 && hasForm(state) && words.puts_are_free,
-    state.recalled && lessons.answered_already,
+    (state.recalled || (!guessed && school.isAnsweredAt(place))) && lessons.answered_already,
     place &&
       !guessed &&
       !solved &&
       !state.shown &&
       school.isLastTask(place, at) &&
       lessons.last_task,
-  ].filter(Boolean);
-  return sentences.length === 0
-    ? nothing
-    : html`<p class="muted means">${joined("sentences", sentences)}</p>`;
+  ];
+  // Each sentence keeps its place, so that a screen reader does not repeat it when another one goes.
+  const places = sentences.map((text) => (text ? keyed(text, html`${text}${space()}`) : nothing));
+  return sentences.some(Boolean) ? html`<p class="muted means">${places}</p>` : nothing;
 }

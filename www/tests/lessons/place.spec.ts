@@ -1,0 +1,388 @@
+/** A student finds the same place after a visit to the laboratory, the list of lessons or the manual, and after a reload. */
+import { readFileSync } from "node:fs";
+import { mock } from "node:test";
+import type { Page } from "@playwright/test";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { peopleIn } from "../../src/features/grading/class.js";
+import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
+import { overview } from "../../src/features/guide/pages/overview.js";
+import { isTrying, questionOf } from "../../src/features/guide/state.js";
+import { call, expect, test, view } from "../cluster.js";
+import { textIn, textsIn } from "../rendered.js";
+import { generator, seeds } from "../wide.js";
+import { Learner, withLearner } from "./learner.js";
+import { CHAPTERS, TASKS } from "./lesson-files.js";
+import { openScreen, press } from "./lesson-screens.js";
+
+const SHEET = JSON.stringify({
+  title: "Homework",
+  own_seed: true,
+  recording: { scenario: { replicas: 5 }, seed: 1, behaviour: 4 },
+  steps: [
+    {
+      at_us: 600_000,
+      say: "Two leaders.",
+      may: ["links"],
+      task: { goal: { leaders: 2 }, until_us: 5_000_000, actions: 4, hints: ["Cut."] },
+    },
+    {
+      at_us: 1_000_000,
+      say: "Two crashes.",
+      may: ["crash"],
+      task: { goal: { running: 3 }, until_us: 9_000_000, hints: ["One.", "Two."] },
+    },
+  ],
+});
+const PRESSES = 8;
+
+/** Gives Node the two storages of a new tab in a new browser. */
+function emptyStorages(): void {
+  for (const name of ["localStorage", "sessionStorage"]) {
+    const items = new Map<string, string>();
+    const value = {
+      getItem: (key: string) => items.get(key) ?? null,
+      setItem: items.set.bind(items),
+    };
+    Object.defineProperty(globalThis, name, { value, configurable: true });
+  }
+}
+
+test.afterEach(() => {
+  mock.restoreAll();
+  Reflect.deleteProperty(globalThis, "localStorage");
+  Reflect.deleteProperty(globalThis, "sessionStorage");
+});
+
+/** Raftarium's own page, which opens an address again after each absence. */
+class Tab {
+  learner: Learner;
+  /** The address of a step, or an exercise. */
+  #address: string;
+
+  constructor(address: string) {
+    emptyStorages();
+    this.#address = address;
+    this.learner = this.#load();
+    this.learner.guide.school.progress.forget();
+    this.#openAddress();
+    if (address === SHEET) {
+      this.learner.guide.homework.start("4711");
+    }
+  }
+
+  leaveFor(where: "a reload" | "the laboratory" | "the list"): void {
+    const { guide, controller, state } = this.learner;
+    this.#address = state.place ? placeText(state.place, state.at) : SHEET;
+    if (where === "a reload") {
+      controller.session.detach();
+      this.learner = this.#load();
+    } else if (where === "the list" && state.place) {
+      guide.school.openPage({ kind: "lessons" });
+    } else if (state.place) {
+      guide.close();
+      controller.open("first-election");
+      guide.open();
+    } else {
+      // The laboratory shows an exercise's own run.
+      guide.close();
+      controller.attempt({ crash: { replica: 5 } });
+      guide.open();
+      return;
+    }
+    this.#openAddress();
+  }
+
+  /** Returns all that the student sees once the guide waits. */
+  look() {
+    const { learner } = this;
+    if (learner.state.phase !== "over") {
+      learner.watch();
+    }
+    const { place, at, phase, chosen, hints, made, exercise } = learner.state;
+    const text = textIn(learner.column);
+    return { place, at, phase, chosen, hints, made, exercise, text, view: learner.view };
+  }
+
+  #load(): Learner {
+    const learner = new Learner();
+    const { guide } = learner;
+    guide.school.chapters = CHAPTERS;
+    guide.haste = "faster";
+    guide.homework.keepsInBrowser = true;
+    guide.school.work.keepInTab("work");
+    learner.controller.session.open("agreement", undefined);
+    guide.open();
+    return learner;
+  }
+
+  #openAddress(): void {
+    if (this.#address === SHEET) {
+      this.learner.controller.open(SHEET);
+    } else {
+      this.learner.open(this.#address);
+    }
+  }
+}
+
+/** Presses one of the controls that the page shows. The moves of the solution are more likely than others. */
+function pressAtRandom(learner: Learner, below: (limit: number) => number): void {
+  const { guide, controller, state } = learner;
+  const raw = controller.state.guide;
+  const question = raw && questionOf(raw);
+  const presses: (() => unknown)[] = [];
+  if (state.phase === "over") {
+    presses.push(() => guide.back());
+  } else if (question) {
+    presses.push(() => guide.choose(below(question.answers.length)));
+    if (state.chosen.length > 0) {
+      presses.push(() => guide.check());
+    }
+  } else if (raw && isTrying(raw) && state.ended) {
+    presses.push(
+      () => guide.undo(),
+      () => guide.resume(),
+    );
+  } else if (raw && isTrying(raw)) {
+    const offered = learner.offered();
+    const right = learner.solution[state.made.length];
+    const isPossible = right && learner.simulation.refusal(right) === undefined;
+    const hintCount = state.lesson.steps[state.at]?.task?.hints.length ?? 0;
+    for (const move of [offered[below(offered.length)], isPossible ? right : offered[0]]) {
+      presses.push(() => move && controller.attempt(move));
+    }
+    if (!state.exercise || state.hints < hintCount) {
+      presses.push(() => guide.hint());
+    }
+    if (state.rests) {
+      presses.push(() => guide.letRun());
+    }
+    if (state.exercise) {
+      presses.push(() => guide.next());
+    }
+  } else if (state.exercise) {
+    presses.push(() => guide.next());
+  } else if (state.place?.chapter !== EXAM) {
+    presses.push(() => guide.resume());
+  }
+  presses[below(presses.length)]?.();
+}
+
+/** Plays a task at random, and returns what the student sees after each press. `between` may leave and return. */
+function playAtRandom(address: string, seed: number, between: (tab: Tab) => void) {
+  const below = generator(seed);
+  const tab = new Tab(address);
+  const seen = Array.from({ length: PRESSES }, () => {
+    tab.look();
+    pressAtRandom(tab.learner, below);
+    between(tab);
+    return tab.look();
+  });
+  tab.learner.controller.session.detach();
+  return seen;
+}
+
+test("a student who leaves and reloads at random sees the same as one who stays", {
+  tag: "@wide",
+}, () => {
+  // The exam shuffles its choices at each visit.
+  mock.method(Math, "random", () => 0);
+  const tasks = TASKS.map(({ address }) => address);
+  const kinds = [
+    TASKS.filter(({ task }) => task.solution.length > 0).map(({ address }) => address),
+    tasks,
+    [SHEET],
+    tasks
+      .filter((address) => address.includes("exam"))
+      .map((it) => it.replace(/after\..*/, "before.1")),
+  ];
+  for (const seed of seeds(24, 1)) {
+    const below = generator(seed * 7919);
+    const kind = kinds[seed % kinds.length] ?? [];
+    const address = kind[below(kind.length)] ?? "";
+    const stayed = playAtRandom(address, seed, () => undefined);
+    const left = playAtRandom(address, seed, (tab) => {
+      // The student may leave while the cluster still reacts.
+      if (below(2) === 0) {
+        tab.look();
+      }
+      tab.leaveFor((["a reload", "the laboratory", "the list"] as const)[below(3)] ?? "a reload");
+    });
+    for (const [at, seen] of left.entries()) {
+      expect(seen, `seed ${seed}, ${address.slice(0, 30)}, press ${at + 1}`).toEqual(stayed[at]);
+    }
+  }
+});
+
+test(
+  "every hint can be read again after a fresh start, a shown solution and a verdict",
+  withLearner((learner) => {
+    const { guide } = learner;
+    learner.open("lesson-4.6");
+    const hints = learner.state.lesson.steps[0]?.task?.hints ?? [];
+    const expectAll = () => {
+      for (const hint of hints) {
+        expect(textsIn(learner.column, "details").join()).toContain(hint);
+      }
+    };
+    for (const _ of [...hints, "Show me how"]) {
+      guide.hint();
+    }
+    learner.watch();
+    guide.resume();
+    expectAll();
+    expect(learner.play({ time_out: { replica: 2 } }).notYet).toBeDefined();
+    expectAll();
+  }),
+);
+
+test(
+  "“Continue” leads to the quiz until the student has gone past it",
+  withLearner((learner) => {
+    const { school } = learner.guide;
+    const pageAtContinue = () => {
+      const { text } = school.progress;
+      school.forget();
+      school.addProgress(text);
+      school.resume(school.currentLesson ?? EXAM);
+      return learner.controller.state.coursePage;
+    };
+    const [last] = school.tasksOf(3).slice(-1);
+    learner.open(last ? placeText(last.place, last.step) : "");
+    learner.play(...learner.solution);
+    learner.guide.choose(2);
+    learner.guide.check();
+    expect(school.progress.isDone(3)).toBe(true);
+    expect(pageAtContinue()).toEqual({ kind: "quiz", chapter: 3 });
+    school.openLastStep(3);
+    expect(pageAtContinue()).toEqual({ kind: "quiz", chapter: 3 });
+
+    const older = school.progress.text;
+    school.openRule(3);
+    school.addProgress(older);
+    expect(pageAtContinue()).toBeUndefined();
+    expect(learner.state.place?.chapter).toBe(4);
+  }),
+);
+
+test(
+  "a saved link and a saved file hold the steps and the quiz, and a teacher finds no name in the link",
+  withLearner(({ guide: { school } }) => {
+    const saved = (name: string) =>
+      readFileSync(new URL(`../../../tests/saved/files/0.11.0/${name}`, import.meta.url), "utf8");
+    const link = saved("progress.link").trim();
+    for (const add of [
+      () => school.addProgressAt(link),
+      () => school.addProgress(saved("progress.json")),
+    ]) {
+      school.forget();
+      add();
+      expect(school.stopIn(0)).toEqual({ place: { chapter: 0, part: 8 }, step: 2 });
+      expect(school.stopIn(2).isAtQuiz).toBe(true);
+      expect(textIn(overview(school, "").buttons)).toBe("Continue lesson 9");
+      expect(link.endsWith(school.progress.code)).toBe(true);
+    }
+    expect(peopleIn(`Ada, ${link}`).people.map(({ name }) => name)).toEqual(["Ada"]);
+  }),
+);
+
+test(
+  "an earlier question of the exam without answers shows its choice, and a retake does not",
+  withLearner((learner) => {
+    const { guide } = learner;
+    learner.open("exam-before.1");
+    guide.choose(1);
+    guide.check();
+    guide.back();
+    expect(learner.state.chosen).toEqual([1]);
+    expect(textIn(learner.column)).toContain("You have already answered this question.");
+    guide.school.progress.readCode(`progress__-${"1".repeat(24)}_`);
+    learner.open("exam-before");
+    expect([learner.state.place?.part, learner.state.chosen]).toEqual([0, []]);
+  }),
+);
+
+async function visitManual(page: Page): Promise<void> {
+  const address = page.url();
+  await page.route("**/docs/", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto("./docs/");
+  await page.goto(address);
+}
+
+test("a quiz keeps its answers, and “Forget” erases them and the hints", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-4.6");
+  const verdict = cluster.locator("raft-logs .finding");
+  await press(cluster, "Hint");
+  await press(cluster, "Skip");
+  await press(cluster, "Yes");
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await expect(page).toHaveURL(/#run\./);
+  await page.getByRole("link", { name: "Learn" }).click();
+  await expect(verdict).toHaveCount(1);
+  await expect(page).toHaveURL(/quiz$/);
+  await page.reload();
+  await expect(verdict).toHaveCount(1);
+  const openQuizFromList = async (...buttons: string[]) => {
+    await cluster.locator("raft-lessons").getByTitle("All lessons").click();
+    for (const button of buttons) {
+      await press(cluster, button);
+    }
+  };
+  await openQuizFromList("Forget", "Undo", "Continue lesson 4");
+  await expect(verdict).toHaveCount(1);
+  await cluster.locator("raft-logs .tools").getByRole("button", { name: /again/ }).click();
+  await expect(page).toHaveURL(/quiz$/);
+  await page.reload();
+  await press(cluster, "Yes");
+  await press(cluster, "Back");
+  await expect(cluster.locator(".hint")).toBeVisible();
+  await press(cluster, "Skip");
+  await openQuizFromList("Forget");
+  await page.goto("./#learn.lesson-4.6");
+  await expect(cluster.getByRole("button", { name: "Skip" })).toBeVisible();
+  await expect(cluster.locator(".hint")).toHaveCount(0);
+  await press(cluster, "Skip");
+  await expect(cluster.getByRole("button", { name: "Yes" })).toBeEnabled();
+});
+
+test("an exercise keeps the number, the task and the moves, in this tab only", async ({
+  page,
+  context,
+}) => {
+  const cluster = await openScreen(page, "#learn.lessons");
+  await cluster.evaluate((it: RaftCluster, sheet) => it.open(sheet), SHEET);
+  await cluster.getByLabel("Student number", { exact: true }).fill("4711");
+  await press(cluster, "Start");
+  await press(cluster, "Skip");
+  await call(cluster, (it) => it.controller.attempt({ crash: { replica: 2 } }));
+  await expect(page).toHaveURL(/#exercise\./);
+  const throughLaboratory = async () => {
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await expect(page).toHaveURL(/#run\./);
+    await call(cluster, (it) => it.controller.attempt({ crash: { replica: 1 } }));
+    await page.getByRole("link", { name: "Learn" }).click();
+  };
+  for (const leave of [() => page.reload(), () => visitManual(page), throughLaboratory]) {
+    await leave();
+    await expect(cluster.getByRole("button", { name: "No. 4711" })).toBeVisible();
+    await expect(cluster.getByText("Task 2 of 2")).toBeVisible();
+    const { replicas } = await view(cluster);
+    expect(replicas.filter(({ status }) => status === "crashed").map(({ id }) => id)).toEqual([2]);
+    await expect(page).toHaveURL(/#exercise\./);
+  }
+  await call(cluster, (it) => it.controller.attempt({ crash: { replica: 3 } }));
+  await expect(cluster.getByLabel("Your code to hand in")).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(other.getByLabel("Student number", { exact: true })).toHaveValue("");
+  await other.close();
+});
+
+test("a link moves a student on within a lesson that has not been downloaded yet", async ({
+  page,
+}) => {
+  await openScreen(page, "#learn.lesson-9.1");
+  await page.goto("about:blank");
+  const cluster = await openScreen(page, "#learn.progress____d0_s9.4");
+  await press(cluster, "Continue lesson 9");
+  await expect(page).toHaveURL(/lesson-9\.4$/);
+});
