@@ -71,7 +71,8 @@ function straddlesWords(text: string, at: number, form: string): boolean {
 
 function wordSpan(word: string, means: string) {
   const show = ({ currentTarget }: Event) => showTip(currentTarget as HTMLElement, means);
-  return html`<span class="word" tabindex="0" aria-description=${means} @mouseenter=${show} @focus=${show} @click=${show}>${word}</span>`;
+  // In a live region, Chromium would announce each word by itself, with its definition.
+  return html`<span class="word" tabindex="0" aria-live="off" aria-description=${means} @mouseenter=${show} @focus=${show} @click=${show}>${word}</span>`;
 }
 
 /** Removes the tip that is shown, if there is one. */
