@@ -197,6 +197,7 @@ fn is_about_client(what: &TraceEvent, id: ClientId) -> bool {
                 | Action::Leave { client }
                 | Action::Return { client }
                 | Action::Mislead { client, .. },
+            ..
         } => client == id,
         TraceEvent::MessageLost { from, to, .. } => [from, to].contains(&Endpoint::Client(id)),
         _ => false,

@@ -38,8 +38,8 @@ fn action(json: &Value) -> Action {
 
 /// Reads a move: `t1` times out, `h1` sends a heartbeat, `p1` puts, `c1` crashes and `r1` restarts. `1>2` delivers the
 /// newest such message, and `1x2` drops it. The number 0 is any client.
-fn move_of(word: &str, world: &World) -> Action {
-    let number = |at: usize| u16::from(word.as_bytes()[at] - b'0');
+fn move_of(short: &str, world: &World) -> Action {
+    let number = |at: usize| u16::from(short.as_bytes()[at] - b'0');
     let end = |endpoint| match endpoint {
         Endpoint::Replica(ReplicaId(id)) => id,
         Endpoint::Client(_) => 0,
@@ -47,10 +47,10 @@ fn move_of(word: &str, world: &World) -> Action {
     let newest = || {
         let all = world.messages();
         let fitting = all.filter(|it| end(it.from) == number(0) && end(it.to) == number(2));
-        fitting.last().expect(word).id
+        fitting.last().expect(short).id
     };
     let on_replica = |name: &str| json!({ name: { "replica": number(1) } });
-    action(&match word.as_bytes() {
+    action(&match short.as_bytes() {
         [_, b'>', _] => json!({ "deliver": { "message": newest() } }),
         [_, b'x', _] => json!({ "drop": { "message": newest() } }),
         [b't', _] => on_replica("time_out"),
@@ -58,17 +58,17 @@ fn move_of(word: &str, world: &World) -> Action {
         [b'c', _] => on_replica("crash"),
         [b'r', _] => on_replica("restart"),
         _ => json!({ "request": {
-            "operation": { "put": { "key": "x", "value": word } },
+            "operation": { "put": { "key": "x", "value": short } },
             "to": number(1),
             "new_client": world.view().clients[0].current.is_some(),
         } }),
     })
 }
 
-fn play(timeline: &mut Timeline, words: &str) {
-    for word in words.split(' ') {
-        let action = move_of(word, timeline.world());
-        timeline.apply(action).expect(word);
+fn play(timeline: &mut Timeline, moves: &str) {
+    for short in moves.split(' ') {
+        let action = move_of(short, timeline.world());
+        timeline.apply(action).expect(short);
     }
 }
 
