@@ -61,7 +61,9 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   expect(lines[6]).toMatch(/R1 appends it to its log, as entry 1\. .* press “Heartbeat”/);
   expect(lines[9]).toContain("R1 cannot commit entry 1: it counts only 2 of 3 needed copies.");
   expect(lines[12]).toBe("R1 answers that x = 1 is saved.");
-  expect(lines.at(-1)).toContain("R4 receives heartbeat (term 1) from R1, and rejects it: its term is over");
+  expect(lines.at(-1)).toContain(
+    "R4 receives heartbeat (term 1) from R1, and rejects it: its term is over",
+  );
   expect(lab.answer).toBe("Saved x = 1");
   expect(lab.view.now_us).toBe(lines.length * MOVE_US);
 });

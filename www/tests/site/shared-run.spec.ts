@@ -80,7 +80,8 @@ test("a summary leaves out the switch with which a search goes on past broken pr
     actions.map((action) => ({ action, after_events: 0, at_us: 0 }));
   const crash = { crash: { replica: 1 } };
   const goesOn = { set_stopped_by: { stopped_by: ["election-safety"] } };
-  expect(runSummary(done(goesOn, crash), 10_000)).toBe(runSummary(done(crash), 10_000));
+  const run = { scenario: { timing: { tick_us: 10_000 } }, messageOf: () => undefined };
+  expect(runSummary(done(goesOn, crash), run)).toBe(runSummary(done(crash), run));
 });
 
 test("an address that is written during a step opens paused", ({ lab }) => {

@@ -335,7 +335,11 @@ export class AddressBar {
     const isFirstVisit = document.body.matches(".first-visit:not(.has-acted)");
     const { sharedRun } = this.#cluster.controller.state;
     const exercise = this.#exercise();
-    history[how]({ isFirstVisit, sharedRun, exercise }, "", forHistory(`${bareAddress()}${fragment}`));
+    history[how](
+      { isFirstVisit, sharedRun, exercise },
+      "",
+      forHistory(`${bareAddress()}${fragment}`),
+    );
     this.#next = "replaceState";
   }
 }

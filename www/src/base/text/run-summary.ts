@@ -9,7 +9,9 @@ const NAMED_MAX = 3;
 
 /** Returns the actions as their author saw them. */
 export function visibleActions(actions: readonly Intervention[]): Intervention[] {
-  return mainActions(actions).filter(({ action }) => !("mislead" in action || "set_stopped_by" in action));
+  return mainActions(actions).filter(
+    ({ action }) => !("mislead" in action || "set_stopped_by" in action),
+  );
 }
 
 /** Names the first actions of a run, if it has any. */

@@ -146,7 +146,11 @@ export class RaftMessages extends Part {
       detail &&
       joined("phrases", fullWords(detail, view, { logs: true, terms: true, cells: [] }).lines);
     const spoken = labelled(messageText(message), content ?? "");
-    const facts = joined("phrases", [term > 0 && say(names.in_term, { term }), duplicate && names.second_copy, held && words.held]);
+    const facts = joined("phrases", [
+      term > 0 && say(names.in_term, { term }),
+      duplicate && names.second_copy,
+      held && words.held,
+    ]);
     const named = (move: string) => say(words.of_message, { move, message: spoken });
     const button = (label: string, about: string, action: Action, kind?: string) => {
       const move = this.#move(label, about, action);

@@ -20,7 +20,7 @@ export function beginPreview(
   onReturn: () => void,
 ): void {
   const { source, guide } = controller.state;
-  const { seed } = controller.session;
+  const { seed } = controller.session.wanted;
   const tree = controller.run?.look((world) => world.tree());
   const reopenRun = () => {
     // The dialog reads from the guide's state which task of an existing exercise is being edited.

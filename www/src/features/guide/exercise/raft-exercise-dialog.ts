@@ -363,7 +363,10 @@ export class RaftExerciseDialog extends Part {
   /** Computes which goals are reached with the teacher's actions, and which without any action. */
   #look(basis: Basis): void {
     const { draft } = this;
-    const goals = [...goalNamesFor(draft.isByHand).map((name) => goalOf(name, draft.write)), draft.goal];
+    const goals = [
+      ...goalNamesFor(draft.isByHand).map((name) => goalOf(name, draft.write)),
+      draft.goal,
+    ];
     const lengthUs = Math.round(draft.seconds * 1e6);
     // Simulate to the end of the exercise's time, so that the teacher need not wait for the actions
     // to take effect.

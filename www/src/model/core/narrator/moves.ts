@@ -4,7 +4,13 @@
  */
 import words from "../../../../../src/text/en/by-hand.json" with { type: "json" };
 import tour from "../../../../../src/text/en/tour.json" with { type: "json" };
-import type { MessageKind, MessageSummary, NamedMessage, ReplicaView, View } from "../../../../pkg/raftarium.js";
+import type {
+  MessageKind,
+  MessageSummary,
+  NamedMessage,
+  ReplicaView,
+  View,
+} from "../../../../pkg/raftarium.js";
 import { actionText } from "../../../base/text/actions.js";
 import { receiptText } from "../../../base/text/events/happenings.js";
 import { replicaName } from "../../../base/text/names.js";
@@ -36,7 +42,9 @@ export function moveText(run: RunningWorld, view: View): string {
     const answer = notices.find(({ what }) => "answered" in what);
     return answer ? outcomeText(answer) : deliveryText(message, { run, view, sent }, reasons);
   }
-  const [campaign] = notices.flatMap(({ what }) => ("election_started" in what ? what.election_started : []));
+  const [campaign] = notices.flatMap(({ what }) =>
+    "election_started" in what ? what.election_started : [],
+  );
   if (campaign && "time_out" in action && sent.length > 0) {
     return say(tour.timeout, { candidate: replicaName(campaign.replica), term: campaign.term });
   }
@@ -44,13 +52,22 @@ export function moveText(run: RunningWorld, view: View): string {
   return joined("sentences", [text, "wake" in action && retryText(sent), reasons]);
 }
 
-function deliveryText({ summary, outcome = "taken" }: NamedMessage, move: Move, reasons: string): string {
+function deliveryText(
+  { summary, outcome = "taken" }: NamedMessage,
+  move: Move,
+  reasons: string,
+): string {
   const receipt = receiptText(summary, outcome);
   const { from, to } = summary;
   const receiver = "replica" in to ? move.view.replicas[to.replica - 1] : undefined;
   if (!receiver) {
-    const waits = "client" in to && move.view.clients.some(({ id, current }) => id === to.client && current);
-    return joined("sentences", [receipt, retryText(move.sent) ?? (waits && words.client_waits), reasons]);
+    const waits =
+      "client" in to && move.view.clients.some(({ id, current }) => id === to.client && current);
+    return joined("sentences", [
+      receipt,
+      retryText(move.sent) ?? (waits && words.client_waits),
+      reasons,
+    ]);
   }
   if ("client" in from) {
     const request = { client: from.client, sequence: summary.number };
@@ -64,7 +81,11 @@ function deliveryText({ summary, outcome = "taken" }: NamedMessage, move: Move, 
     return voteText(receiver, from.replica);
   }
   const isAnswered = move.sent.some(({ kind }) => kind === "client_answer");
-  return joined("sentences", [receipt, reasons || routineText(summary, receiver, move), isAnswered && words.answer_waits]);
+  return joined("sentences", [
+    receipt,
+    reasons || routineText(summary, receiver, move),
+    isAnswered && words.answer_waits,
+  ]);
 }
 
 function sentNow(run: RunningWorld, { now_us }: View): InFlight[] {
@@ -73,7 +94,10 @@ function sentNow(run: RunningWorld, { now_us }: View): InFlight[] {
   return readMessages(messages, Infinity).filter((_, place) => times[place] === now_us);
 }
 
-function voteText({ id: candidate, term, role, membership, votes }: ReplicaView, voter: number): string {
+function voteText(
+  { id: candidate, term, role, membership, votes }: ReplicaView,
+  voter: number,
+): string {
   const campaign = { candidate, term, voters: [voter] };
   return role === "leader"
     ? factText({ kind: "elected", ...campaign })
@@ -81,7 +105,11 @@ function voteText({ id: candidate, term, role, membership, votes }: ReplicaView,
 }
 
 /** Describes the usual outcomes of replication, for which a replica records no decision. */
-function routineText({ kind, number: index }: MessageSummary, receiver: ReplicaView, { run, sent }: Move): string | undefined {
+function routineText(
+  { kind, number: index }: MessageSummary,
+  receiver: ReplicaView,
+  { run, sent }: Move,
+): string | undefined {
   const replica = replicaName(receiver.id);
   if (sent.some((reply) => reply.kind === "append_accepted")) {
     return index > 0 ? say(words.matches, { replica, index }) : say(words.follows, { replica });
@@ -93,11 +121,17 @@ function routineText({ kind, number: index }: MessageSummary, receiver: ReplicaV
     return undefined;
   }
   const { tallies } = run.enter((world) => copiesAt(world, receiver, index));
-  return isMajority(tallies) ? undefined : say(tour.lacks_copies, { leader: replica, index, copies: copiesText(tallies) });
+  return isMajority(tallies)
+    ? undefined
+    : say(tour.lacks_copies, { leader: replica, index, copies: copiesText(tallies) });
 }
 
 /** Says what a replica has done with a client's request, for which it records no decision. */
-function requestText(receiver: ReplicaView, request: RequestId, { run, sent }: Move): string | false {
+function requestText(
+  receiver: ReplicaView,
+  request: RequestId,
+  { run, sent }: Move,
+): string | false {
   const name = replicaName(receiver.id);
   const replies = (kind: MessageKind) => sent.some((reply) => reply.kind === kind);
   if (replies("client_answer")) {
@@ -109,7 +143,10 @@ function requestText(receiver: ReplicaView, request: RequestId, { run, sent }: M
   const index = run.enter((world) => entriesOf(world, receiver.id, request)).at(-1)?.index;
   return (
     index === receiver.log.last_index &&
-    joined("sentences", [say(words.appends, { leader: name, index }), sent.length === 0 && words.keeps_entry])
+    joined("sentences", [
+      say(words.appends, { leader: name, index }),
+      sent.length === 0 && words.keeps_entry,
+    ])
   );
 }
 
