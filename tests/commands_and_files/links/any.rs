@@ -14,7 +14,8 @@ const ACTIONS: &str = include_str!("../actions.jsonl");
 /// The shipped scenarios, and one that is not shipped.
 static SCENARIOS: LazyLock<Vec<Value>> = LazyLock::new(|| {
     let shipped = shipped().iter().chain(demonstrations());
-    let shipped = shipped.map(Shipped::scenario);
+    // A run by hand refuses most of the random changes.
+    let shipped = shipped.map(Shipped::scenario).filter(|it| !it.by_hand);
     let all = shipped.chain([Scenario::default()]);
     all.map(|it| json!(it)).collect()
 });
