@@ -1,10 +1,12 @@
 /** Runs by hand, in which the reader delivers each message. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import { checkFigure } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { MOVE_US } from "../../src/base/wasm/move.js";
-import { narratedStepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
@@ -61,7 +63,9 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   expect(lines[6]).toMatch(/R1 appends it to its log, as entry 1\. .* press “Heartbeat”/);
   expect(lines[9]).toContain("R1 cannot commit entry 1: it counts only 2 of 3 needed copies.");
   expect(lines[12]).toBe("R1 answers that x = 1 is saved.");
-  expect(lines.at(-1)).toContain("R4 receives heartbeat (term 1) from R1, and rejects it: its term is over");
+  expect(lines.at(-1)).toContain(
+    "R4 receives heartbeat (term 1) from R1, and rejects it: its term is over",
+  );
   expect(lab.answer).toBe("Saved x = 1");
   expect(lab.view.now_us).toBe(lines.length * MOVE_US);
 });
@@ -190,6 +194,15 @@ test("each move can have a caption, which appears with it", ({ lab }) => {
     "Caption 5",
   ]);
   expect(lab.controller.state.hasEnded).toBe(true);
+});
+
+test("the scenario's own caption stays at its move in a figure for the guide", ({ lab }) => {
+  begin(lab);
+  const { rows } = Work.of(lab.controller).draftFor(lab.controller.session.world());
+  const steps = stepsOf(rows.filter(({ text, isRemoved }) => text && !isRemoved));
+  expect(steps.map(({ at_us }) => at_us)).toEqual([0]);
+  const figure = JSON.stringify({ title: "Mine", recording: lab.simulation.recording(), steps });
+  expect(checkFigure(figure, 1, true)).toEqual([]);
 });
 
 for (const seed of seeds(3, 1)) {

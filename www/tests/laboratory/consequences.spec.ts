@@ -62,7 +62,7 @@ test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" },
   const { controller } = lab;
   const all = controller.state.shipped
     .map(({ name }) => name)
-    .filter((it) => it !== "first-election");
+    .filter((it) => it !== "first-election" && it !== "by-hand");
   for (const name of EVERY_CASE ? all : ["ignores-older-log", "replicated-put", "figure-8"]) {
     begin(lab, name, 0);
     // This is nearly the fastest speed with rests, so it takes few frames.

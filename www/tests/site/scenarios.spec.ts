@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import labels from "../../../src/text/en/scenario-labels.json" with { type: "json" };
-import { type Chapter, chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
+import { BY_HAND, type Chapter, chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
 import { call, expect, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { openMenu, pickScenario, showTab, use } from "../menus.mjs";
@@ -34,7 +34,10 @@ async function drop(page: Page, cluster: Locator, text: string): Promise<void> {
 }
 
 test("every scenario that ships runs", ({ lab }) => {
-  const correct = lab.controller.state.shipped.filter(({ flaw }) => !flaw);
+  // The run by hand waits for its reader, and has tests of its own.
+  const correct = lab.controller.state.shipped.filter(
+    ({ name, flaw }) => !flaw && name !== BY_HAND,
+  );
   expect(correct.length).toBeGreaterThanOrEqual(8);
   for (const { name } of correct) {
     lab.open(name);

@@ -25,6 +25,10 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   await expect(dialog.getByRole("status")).toContainText("50");
   await expect(dialog.getByRole("status")).not.toContainText("⚠");
   await dialog.getByRole("button", { name: "Try it" }).click();
+  await cluster.getByRole("button", { name: "Back to editing" }).click();
+  await expect(dialog.getByLabel("Most moves")).toHaveValue("5");
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  await dialog.getByRole("button", { name: "Try it" }).click();
 
   await cluster.getByLabel("Student number").fill("123");
   await cluster.getByRole("button", { name: "Start", exact: true }).click();
@@ -35,6 +39,8 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   await press("t2 2>1 1>2 2>3 2x4");
   await expect(cluster.getByText("No move is left.")).toBeVisible();
   await panel.getByRole("button", { name: "Undo" }).click();
+  await expect(panel).toContainText("1 move left");
+  await page.reload();
   await expect(panel).toContainText("1 move left");
   await press("3>2");
   await expect(cluster.getByText("✓ Done")).toBeVisible();

@@ -89,6 +89,10 @@ export function givenByScenario(
       if (typeof on === "object") {
         return { step, endUs, restUs: endUs, arrival: event };
       }
+      if (scenario.by_hand) {
+        // No time passes until the next move.
+        return { step, endUs, restUs: endUs };
+      }
       const limitUs = Math.min(
         timesUs[index + 1] ?? endUs + LAST_CAPTION_US,
         ...changesUs.filter((us) => us > endUs),
