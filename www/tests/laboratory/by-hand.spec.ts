@@ -1,10 +1,12 @@
 /** Runs by hand, in which the reader delivers each message. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import { checkFigure } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { MOVE_US } from "../../src/base/wasm/move.js";
-import { narratedStepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
@@ -192,6 +194,15 @@ test("each move can have a caption, which appears with it", ({ lab }) => {
     "Caption 5",
   ]);
   expect(lab.controller.state.hasEnded).toBe(true);
+});
+
+test("the scenario's own caption stays at its move in a figure for the guide", ({ lab }) => {
+  begin(lab);
+  const { rows } = Work.of(lab.controller).draftFor(lab.controller.session.world());
+  const steps = stepsOf(rows.filter(({ text, isRemoved }) => text && !isRemoved));
+  expect(steps.map(({ at_us }) => at_us)).toEqual([0]);
+  const figure = JSON.stringify({ title: "Mine", recording: lab.simulation.recording(), steps });
+  expect(checkFigure(figure, 1, true)).toEqual([]);
 });
 
 for (const seed of seeds(3, 1)) {
