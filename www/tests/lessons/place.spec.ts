@@ -361,7 +361,12 @@ test("an exercise keeps the number, the task and the moves, in this tab only", a
     await call(cluster, (it) => it.controller.attempt({ crash: { replica: 1 } }));
     await page.getByRole("link", { name: "Learn" }).click();
   };
-  for (const leave of [() => page.reload(), () => visitManual(page), throughLaboratory]) {
+  const confirmNumber = async () => {
+    await press(cluster, "No. 4711");
+    await press(cluster, "Start");
+  };
+  const reload = () => page.reload();
+  for (const leave of [reload, () => visitManual(page), throughLaboratory, confirmNumber]) {
     await leave();
     await expect(cluster.getByRole("button", { name: "No. 4711" })).toBeVisible();
     await expect(cluster.getByText("Task 2 of 2")).toBeVisible();

@@ -66,6 +66,36 @@ test("the laboratory has the solution after “Try it”, and a student has no w
   await expect(page.getByRole("button", { name: words.back_to_editing })).toHaveCount(0);
 });
 
+test("each “Try it” begins afresh", async ({ page }) => {
+  const cluster = await make(page);
+  const number = page.getByLabel(words.your_number, { exact: true });
+  const hint = page.getByText("Crash it.");
+  await dialogOf(page).getByLabel(words.hints).fill("Crash it.");
+  for (const _ of ["first", "second"]) {
+    await press(page, words.try);
+    await expect(number).toHaveValue("");
+    await number.fill("4711");
+    await press(page, words.start);
+    await expect(page.getByRole("button", { name: words.let_time_run })).toBeVisible();
+    expect(await call(cluster, ({ controller }) => controller.state.guide?.hints)).toBe(0);
+    await press(page, "Hint");
+    await expect(hint).toBeVisible();
+    await press(page, words.back_to_editing);
+  }
+});
+
+test("the link to another run opens that run during “Try it”", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=first-election&seed=7");
+  await expect(page).toHaveURL(/#run\./);
+  const { hash } = new URL(page.url());
+  await make(page);
+  await press(page, words.try);
+  await expect(page).toHaveURL(/#exercise\./);
+  await page.evaluate((hash) => location.assign(hash), hash);
+  await expect(cluster.locator("raft-guide")).toHaveCount(0);
+  expect(await call(cluster, ({ simulation }) => simulation?.recording().seed)).toBe(7);
+});
+
 test("a solution that is found in “Try it” counts, and outlasts the next try", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=first-election&seed=1");
   await goTo(cluster, 600_000);

@@ -18,6 +18,7 @@ import { Attempt } from "./attempt.js";
 import { EXAM } from "./chapters/course.js";
 import { School } from "./chapters/school.js";
 import { Homework } from "./exercise/homework.js";
+import { isPreviewing } from "./exercise/preview.js";
 import type { GuideState, Place } from "./guide-state.js";
 import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
@@ -118,7 +119,7 @@ export class Guide implements GuideListener {
   }
 
   #begin(run: RunningWorld): void {
-    const left = this.#bookmark.arriveAt(this.#place);
+    const kept = this.#bookmark.arriveAt(this.#place);
     this.#attempt.stop();
     this.#playback.begin(run);
     const source = this.#controller.source;
@@ -132,10 +133,14 @@ export class Guide implements GuideListener {
       guide: { lesson, isOwn, at: 0, phase: "waiting", ...FRESH, place, topics, exercise },
     });
     this.#place = undefined;
+    const isPreview = isPreviewing(this.#controller);
     if (exercise?.asksNumber) {
-      this.homework.startWithKeptNumber();
+      if (!isPreview) {
+        this.homework.startWithKeptNumber();
+      }
       return;
     }
+    const left = isPreview ? undefined : kept;
     const first = Math.min(exercise && left ? left.step : this.#first, lesson.steps.length - 1);
     this.#first = 0;
     const { at_us, from_us } = lesson.steps[first] ?? {};
@@ -147,7 +152,9 @@ export class Guide implements GuideListener {
     } else if (first >= 0) {
       this.#playStep(first);
     }
-    this.#bookmark.follow();
+    if (!isPreview) {
+      this.#bookmark.follow();
+    }
   }
 
   #returnTo({ step, isOver, attempt }: LeftStep): void {

@@ -20,6 +20,7 @@ import type { KeptWork } from "../place/kept-work.js";
 import { changeGuide } from "../state.js";
 import { fragmentOf, gradedTasks, isExercise, pointsOf, workNameOf } from "./exercise.js";
 import { keepCode, keptCodes } from "./kept.js";
+import { isPreviewing } from "./preview.js";
 import { type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
 export class Homework {
@@ -76,7 +77,7 @@ export class Homework {
       this.#reset(handedOut, own, number);
     }
     this.#number = number;
-    if (this.#work.isInTab) {
+    if (this.#work.isInTab && !isPreviewing(this.#controller)) {
       this.#work.set("number", workNameOf(String(handedOut)), number);
     }
     this.#controller.open(own);

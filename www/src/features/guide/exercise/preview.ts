@@ -1,5 +1,6 @@
 /** “Try it” replaces the teacher's run with the exercise. This file keeps that run until the teacher leaves the guide. */
 import type { Controller } from "../../../model/core/controller.js";
+import { isExercise } from "./exercise.js";
 
 interface Preview {
   /** The text of the exercise's file. */
@@ -32,9 +33,14 @@ export function beginPreview(
   controller.open(exercise);
 }
 
+/** True while a teacher tries their exercise. A try neither reads nor changes a student's place and number. */
 export function isPreviewing(controller: Controller): boolean {
   const preview = previews.get(controller);
-  return preview !== undefined && preview.exercise === controller.state.guide?.exercise?.handedOut;
+  const { source, guide } = controller.state;
+  // A closed guide keeps its state when another run opens.
+  return (
+    isExercise(source) && preview !== undefined && preview.exercise === guide?.exercise?.handedOut
+  );
 }
 
 /** Brings the teacher's run back, unless the shown run has their first solution. The guide must be closed. */

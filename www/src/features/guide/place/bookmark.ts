@@ -19,7 +19,7 @@ export class Bookmark {
     this.#work = work;
     controller.observe({
       stateChanged: (before, after) => {
-        if (after.coursePage) {
+        if (after.coursePage || after.guide?.exercise?.asksNumber) {
           this.leave();
         } else if (before.guide !== after.guide) {
           this.#note();
@@ -41,7 +41,7 @@ export class Bookmark {
       : this.#work.get("step", name);
   }
 
-  /** Notes the shown step, and every change until a page of the lessons covers it. */
+  /** Notes the shown step, and every change until a page of the lessons or the form for the number covers it. */
   follow(): void {
     const { guide, coursePage } = this.#controller.state;
     this.#name = coursePage ? undefined : this.#nameOf(guide?.place);
