@@ -70,9 +70,11 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   expect(lab.view.now_us).toBe(lines.length * MOVE_US);
 });
 
-test("the line explains a redirect, and why Figure 8's entry is not committed", ({ lab }) => {
+test("the line explains a redirect, a late entry, and why Figure 8's entry is not committed", ({ lab }) => {
   begin(lab);
   expect(play(lab, "p2 0>2 2>0").at(-1)).toContain("asks again only if you make it time out");
+  begin(lab);
+  expect(play(lab, `${ELECT_R1} p1 0>1 1>2 2>1`).at(-1)).toContain("R1 sends R2 entries");
   begin(lab);
   expect(play(lab, FIGURE_8)[31]).toContain("cannot commit index 1, though a majority has it");
 });

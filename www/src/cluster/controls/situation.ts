@@ -62,7 +62,8 @@ export class RaftSituation extends Part {
       return html`<p>${say(narratorWords.replaying, { time: seconds(view.now_us) })}</p>`;
     }
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
-    const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);
+    // The warning advises an action, which would end a graded run.
+    const slowTimers = view.violation || this.controller.state.graded ? "" : slowTimersText(view, tickUs);
     const { playing } = this.controller.state;
     const { first, more } = situationOf(view, slowTimers, playing);
     const caughtUp = catchUpText(this.controller.state);

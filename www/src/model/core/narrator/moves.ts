@@ -13,7 +13,7 @@ import type {
 } from "../../../../pkg/raftarium.js";
 import { actionText } from "../../../base/text/actions.js";
 import { receiptText } from "../../../base/text/events/happenings.js";
-import { replicaName } from "../../../base/text/names.js";
+import { endpointName, replicaName } from "../../../base/text/names.js";
 import { joined, say } from "../../../base/text/say.js";
 import { type InFlight, readMessages, sendingTimes } from "../../../base/wasm/in-flight.js";
 import { isMajority, talliesOf } from "../../../base/wasm/membership.js";
@@ -106,7 +106,7 @@ function voteText(
 
 /** Describes the usual outcomes of replication, for which a replica records no decision. */
 function routineText(
-  { kind, number: index }: MessageSummary,
+  { kind, from, number: index }: MessageSummary,
   receiver: ReplicaView,
   { run, sent }: Move,
 ): string | undefined {
@@ -117,7 +117,13 @@ function routineText(
   if (kind === "append_rejected" && sent.length > 0) {
     return say(words.backs_up, { replica });
   }
-  if (kind !== "append_accepted" || receiver.role !== "leader" || index <= receiver.commit_index) {
+  if (kind !== "append_accepted" || receiver.role !== "leader") {
+    return undefined;
+  }
+  if (sent.some((next) => next.kind === "append_entries")) {
+    return say(tour.sends, { leader: replica, replica: endpointName(from) });
+  }
+  if (index <= receiver.commit_index) {
     return undefined;
   }
   const { tallies } = run.enter((world) => copiesAt(world, receiver, index));
