@@ -179,6 +179,26 @@ test("a built-in test without the part, and a malformed file, each get their own
   await expect(strip(cluster)).toHaveCount(0);
 });
 
+test("a test ignores a bad seed", async ({ sharedPage: page }) => {
+  for (const seed of ["-1", "one"]) {
+    const cluster = await host(page, tag(`scenario="simple-reads" seed="${seed}" paused`));
+    await expect(strip(cluster).getByRole("status")).toContainText("simple-reads, seed 1");
+    await expect(cluster.getByRole("alert")).toContainText("seed");
+  }
+});
+
+test("`open` reports a test once, after its grading", async ({ sharedPage: page }) => {
+  const cluster = await host(page, tag('scenario="failover" paused'));
+  const activities = await cluster.evaluateHandle((element: RaftCluster) => {
+    const activities: unknown[] = [];
+    element.addEventListener("raft-activity", ({ detail }) => activities.push(detail));
+    element.open("simple-reads");
+    return activities;
+  });
+  await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
+  expect(await activities.jsonValue()).toHaveLength(1);
+});
+
 test("the site opens a built-in test by its link, and keeps that link until the reader acts", async ({
   page,
 }) => {

@@ -97,7 +97,9 @@ export class GradedSources {
     const test = this.#testIn(source);
     const isSameTest = test && test.name === latest?.test.name && test.text === latest?.test.text;
     // “Start again” names the seed that the file or the default has chosen.
-    const hasSeed = seed === latest?.seed || (latest?.run && seed === latest.run.recording.seed);
+    const isChosenSeed = latest?.run && seed === latest.run.recording.seed;
+    // A seed that is no number arrives as `NaN`.
+    const hasSeed = Object.is(seed, latest?.seed) || isChosenSeed;
     return isSameTest && hasSeed ? latest : undefined;
   }
 
