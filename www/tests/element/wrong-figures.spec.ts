@@ -38,6 +38,14 @@ test("a figure names its wrong caption before it is played, and tells its host",
     });
   }, JSON.stringify(WRONG));
   expect(code).toBe("mistake");
+  await call(cluster, (it) => it.updateComplete);
+  expect(warnings).toHaveLength(2);
+});
+
+test("a mistake can be closed in a figure without controls", async ({ page }) => {
+  const cluster = await host(page, tag(WRONG).replace('level="steps"', 'level="none"'));
+  await cluster.getByRole("alert").getByRole("button").click();
+  await expect(cluster.getByRole("alert")).toHaveCount(0);
 });
 
 test("a figure without a seed, a refused action and a misplaced field get only warnings", async ({

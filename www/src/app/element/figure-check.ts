@@ -28,7 +28,11 @@ export class FigureCheck implements ReactiveController {
     const controller = this.#controller;
     const { state } = controller;
     const { run, source } = state;
-    if (!run || (source === this.#checked?.source && run.seed === this.#checked.seed)) {
+    // Until a new source has begun, the run is that of the previous source.
+    if (!run || controller.session.wanted.isNew) {
+      return;
+    }
+    if (source === this.#checked?.source && run.seed === this.#checked.seed) {
       return;
     }
     this.#checked = { source, seed: run.seed };

@@ -175,7 +175,7 @@ export const laboratoryLayout = css`
   }
   :is(.banner, .status:not([data-quiet])) ~ raft-now,
   .laboratory:not(.steps) raft-now:not([waits]),
-  [data-level="none"] .banner button:not(.retry) {
+  [data-level="none"] .banner.ended button:not(.retry) {
     display: none;
   }
   .line .banner {
