@@ -74,7 +74,8 @@ fn tree(chance: &mut Chance) -> Recording {
         for _ in 0..60 {
             timeline.step().expect("it happens as it did");
         }
-        let events = chance.below(60);
+        // A run by hand has no events of its own.
+        let events = chance.below(60).min(timeline.world().events());
         timeline.rewind(events).expect("it has been there");
         // It does not matter if the action is refused.
         let _ = timeline.apply(Action::crash(Target::Any));

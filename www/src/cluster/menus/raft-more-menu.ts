@@ -99,7 +99,7 @@ export class RaftMoreMenu extends Part {
     const { controller } = this;
     return submenu(
       say(words.scenario_now, { title: scenarioTitle(controller.state) }),
-      html`<raft-scenarios .controller=${controller} .isOpen=${isMenuOpen(this)}></raft-scenarios>`,
+      html`<raft-scenarios .controller=${controller} .isOpen=${isMenuOpen(this)} .isNested=${true}></raft-scenarios>`,
       "scenario",
     );
   }

@@ -28,6 +28,7 @@ interface Folder {
 export class RaftScenarios extends Part {
   static override properties = {
     isOpen: { attribute: false },
+    isNested: { attribute: false },
     query: { state: true },
     path: { state: true },
     isSeedWrong: { state: true },
@@ -36,6 +37,8 @@ export class RaftScenarios extends Part {
   static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
   /** True while the menu around this part is open. */
   declare isOpen: boolean;
+  /** True inside another menu, whose way back takes the room of one line. */
+  declare isNested: boolean | undefined;
   declare private query: string;
   /** The open folders, from the outermost one. */
   declare private path: readonly Folder[];
@@ -122,7 +125,7 @@ export class RaftScenarios extends Part {
         }}
       />
       <p class="muted" role="status">${count === 0 ? words.no_scenario : count && say(words.scenario_count, { count })}</p>
-      ${this.#lines(found ?? outline(shipped))}
+      ${this.#lines(found ?? outline(shipped, this.isNested))}
       <div ?hidden=${found !== undefined}>${this.#otherStarts()}</div>`;
   }
 
@@ -235,7 +238,8 @@ export class RaftScenarios extends Part {
 }
 
 /** Returns a folder for each main chapter, the run by hand, and two folders with the other chapters. */
-function outline(shipped: readonly ShippedTitle[]): Line[] {
+function outline(shipped: readonly ShippedTitle[], isNested = false): Line[] {
+  const byHand = shipped.filter(({ name }) => name === BY_HAND);
   const chapters = chaptersOf(shipped);
   const folders = (wanted: Section) =>
     chapters
@@ -243,8 +247,8 @@ function outline(shipped: readonly ShippedTitle[]): Line[] {
       .map(({ title, scenarios }) => ({ title, lines: scenarios }));
   return [
     ...folders("main"),
-    ...shipped.filter(({ name }) => name === BY_HAND),
-    { title: words.more_scenarios, lines: folders("further") },
+    ...(isNested ? [] : byHand),
+    { title: words.more_scenarios, lines: [...(isNested ? byHand : []), ...folders("further")] },
     { title: words.flawed_scenarios, lines: folders("flawed") },
   ].filter((line) => !("lines" in line) || line.lines.length > 0);
 }

@@ -38,7 +38,7 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
         }
         match name.as_str() {
             "scenario" | "link" if is_built_in_test(value) => {
-                findings.extend(score_warning(value, tag).map(TagFinding::warning));
+                findings.extend(score_error(value, tag).map(TagFinding::invalid));
             }
             "scenario" => findings.extend(scenario_findings(value, showing(tag))),
             "link" => findings.extend(link_findings(value, showing(tag))),
@@ -181,8 +181,8 @@ fn is_built_in_test(value: &str) -> bool {
     test_file::shipped().iter().any(|(known, _)| *known == name)
 }
 
-/// Warns of a built-in test in a tag that lacks the part `score`.
-fn score_warning(test: &str, tag: &StartTag) -> Option<String> {
+/// Returns the error for a built-in test in a tag that lacks the part `score`.
+fn score_error(test: &str, tag: &StartTag) -> Option<String> {
     let parts = tag.attributes.get("parts");
     // A generator may fill in the parts.
     let may_have_score = parts.is_some_and(|parts| {
