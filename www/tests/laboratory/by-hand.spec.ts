@@ -70,7 +70,9 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   expect(lab.view.now_us).toBe(lines.length * MOVE_US);
 });
 
-test("the line explains a redirect, a late entry, and why Figure 8's entry is not committed", ({ lab }) => {
+test("the line explains a redirect, a late entry, and why Figure 8's entry is not committed", ({
+  lab,
+}) => {
   begin(lab);
   expect(play(lab, "p2 0>2 2>0").at(-1)).toContain("asks again only if you make it time out");
   begin(lab);

@@ -48,7 +48,11 @@ impl Answers {
             .as_object()
             .is_some_and(|fields| fields.iter().all(is_known))
         {
-            return Err(invalid("the file may have only the objects “submissions”, “points” and “options”, the texts “exercise” and “cluster”, and the list “goals”".into()));
+            return Err(invalid(
+                "the file may have only the objects “submissions”, “points” and “options”, \
+                the texts “exercise” and “cluster”, and the list “goals”"
+                    .into(),
+            ));
         }
         let identity = ExerciseIdentity::deserialize(&file)
             .map_err(|error| invalid(format!("“goals”: {error}")))?;
