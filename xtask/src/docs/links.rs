@@ -38,6 +38,7 @@ const MADE: &[&str] = &["www/dist", "www/pkg", "www/node_modules"];
 const SITE: &[&str] = &[
     "../#laboratory",
     "../#learn",
+    "../#course.crash-leader",
     "../#learn.exam",
     "../#learn.lessons",
     "../#learn.rules",
@@ -47,6 +48,7 @@ const SITE: &[&str] = &[
     "../#teachers",
     "../#teachers.exam",
     "../#teachers.ready",
+    "../?scenario=by-hand",
     "../?scenario=first-election",
     "../?scenario=log-repair",
     "../THIRD-PARTY-LICENCES.txt",

@@ -5,6 +5,7 @@
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
+import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
 import { MOVE_US } from "../../../base/wasm/move.js";
 import type { Script } from "../guide-state.js";
@@ -158,7 +159,7 @@ export function freshDraft(basis: Basis): Draft {
   const used = groupsFor(isByHand).filter(
     (group) =>
       (isByHand && USUAL_BY_HAND.includes(group)) ||
-      done.some(({ action }) => ALLOWED[group].some((name) => isCalled(action, name))),
+      mainActions(done).some(({ action }) => ALLOWED[group].some((name) => isCalled(action, name))),
   );
   return withGoal("two_leaders", {
     original: undefined,
