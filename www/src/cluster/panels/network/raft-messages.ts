@@ -16,6 +16,7 @@ import { ellipsisIcon } from "../../ui/icons.js";
 import { Part } from "../../ui/part.js";
 import { repeat } from "../../ui/repeat.js";
 import { RovingRows } from "../../ui/roving-rows.js";
+import { styled } from "../../ui/styled.js";
 import { shared } from "../../ui/styles/shared.css.js";
 import { moveButton } from "./move-button.js";
 import { rowsStyle } from "./rows.css.js";
@@ -167,7 +168,7 @@ export class RaftMessages extends Part {
       aria-expanded=${view.by_hand ? this.expanded === id : nothing} @click=${() => this.#showActions(id, view)}>${ellipsisIcon}</button>`;
     return html`<div role="row" class=${isNew && view.by_hand ? "new" : ""} data-id=${id} @pointermove=${({ pointerType }: PointerEvent) => pointerType === "mouse" && this.#hover(id)}>
       <div role="rowheader" title=${spoken} aria-label=${spoken} @click=${({ currentTarget }: Event) => (currentTarget as Element).parentElement?.querySelector("button")?.focus()}>
-        <span><i style="background: ${term > 0 ? termColour(term) : "var(--_muted)"}"></i><b>${from} → ${to}</b> <small>${facts}</small></span>
+        <span><i ${styled({ background: term > 0 ? termColour(term) : "var(--_muted)" })}></i><b>${from} → ${to}</b> <small>${facts}</small></span>
         <span class="content">${messageName(kind)} <small>${content}</small></span>
       </div>
       <div role="gridcell">${deliver}${button(actions.drop_line, actions.drop_what, { drop: { message: id } })}${this.allows?.(further) === false ? nothing : more}</div>
