@@ -35,8 +35,11 @@ pub fn check_name(path: &str, name: &str) -> Result<(), ScenarioError> {
     if Action::NAMES.contains(&name) || GROUPS.iter().any(|&(_, group)| group == name) {
         return Ok(());
     }
-    // Omit the first six actions: the simulator schedules them, and users do not perform them.
-    let (name, known) = (echo(name), Action::NAMES[6..].join("`, `"));
+    // Only the simulator performs these three actions.
+    let mut known = Action::NAMES.to_vec();
+    known.retain(|name| !["tick", "persist", "offer"].contains(name));
+    let known = known.join("`, `");
+    let name = echo(name);
     let fault = format!(
         "no action is called `{name}`; the names are `links`, `timers`, `clocks`, `members`, `{known}`"
     );

@@ -325,6 +325,8 @@ fn a_fault_is_told_with_its_place() {
         let said = told(json).expect_err(json);
         assert!(said.starts_with(fault), "{json}: {said}");
     }
+    let names = told(r#"{"did": "crush"}"#).expect_err("it is no action");
+    assert!(names.contains("`deliver`, `drop`, `wake`"), "{names}");
     let nested = |depth: usize| {
         let within = format!("{}{}", r#"{"not":"#.repeat(depth - 1), r#"{"leader": 1}"#);
         within + &"}".repeat(depth - 1)
