@@ -62,7 +62,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   );
 }
 
-/** A screen reader speaks what is replaced. So a heading stays while its words do, and is otherwise replaced whole. */
+/** A screen reader speaks what is replaced. So the heading's element is replaced only when its words change. */
 function screen(heading: string, body: unknown, look?: "muted") {
   return html`${keyed(heading, html`<h2 class=${look ?? nothing}>${unbroken(heading)}</h2>`)} ${body}`;
 }
