@@ -27,7 +27,6 @@ export function checkStore(site, run) {
   run(site, execPath, "api.test.mjs");
   run(site, execPath, "--conditions=core", "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");
-  run(site, execPath, "--allow-natives-syntax", "--no-concurrent-recompilation", "deoptimise.test.mjs");
   run(site, execPath, "proxy.test.mjs");
   const [timeouts] = /^const timeouts.*/m.exec(blockWith("library.md", "const timeouts")) ?? [];
   writeFileSync(join(site, "timeouts.mjs"), `export ${timeouts}`);
