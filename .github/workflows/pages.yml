@@ -24,8 +24,8 @@ jobs:
     steps:
       # If Pages is switched off, this step says so before the long build.
       - uses: actions/configure-pages@v6
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: dtolnay/rust-toolchain@v1

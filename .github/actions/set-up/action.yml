@@ -3,23 +3,23 @@ description: Installs the languages and browsers that the checks need on Ubuntu.
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
         cache: npm
         cache-dependency-path: www/package-lock.json
-    - uses: actions/setup-python@v6
+    - uses: actions/setup-python@v7
       with:
         python-version: "3.12"
     # The Go for virtual time. The next one replaces it on the PATH.
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version: "1.26"
         cache: false
     - run: echo "RAFTARIUM_RECENT_GO=$(command -v go)" >> "$GITHUB_ENV"
       shell: bash
     # The oldest Go that the starter and the adapter for MIT's lab support.
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version: "1.19"
         cache: false
