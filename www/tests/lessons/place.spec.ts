@@ -213,6 +213,21 @@ test("a student who leaves and reloads at random sees the same as one who stays"
   }
 });
 
+test("a skipped task leaves no moves in the next task", () => {
+  const tab = new Tab(SHEET);
+  const { guide, controller } = tab.learner;
+  tab.look();
+  controller.attempt({ isolate: { replica: 1 } });
+  tab.look();
+  guide.letRun();
+  tab.look();
+  guide.next();
+  tab.leaveFor("a reload");
+  expect(tab.look().at).toBe(1);
+  expect(tab.learner.simulation.recording().interventions).toEqual([]);
+  tab.learner.controller.session.detach();
+});
+
 test(
   "every hint can be read again after a fresh start, a shown solution and a verdict",
   withLearner((learner) => {

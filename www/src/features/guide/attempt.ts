@@ -121,8 +121,6 @@ export class Attempt {
   begin(): void {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
     const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
-    this.moves = [];
-    this.#continuedUs = undefined;
     // A detour from a lesson is kept, so that the user can return to it in the laboratory.
     this.#playback.forgetTries(this.#step?.task !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
@@ -138,6 +136,13 @@ export class Attempt {
     this.#playback.cancel();
     this.#toShow = [];
     this.#rest = undefined;
+  }
+
+  /** Stops, and forgets the moves. This must precede a change of step, or the moves would be kept for the new step. */
+  clear(): void {
+    this.stop();
+    this.moves = [];
+    this.#continuedUs = undefined;
   }
 
   // --- moves ---

@@ -120,7 +120,7 @@ export class Guide implements GuideListener {
 
   #begin(run: RunningWorld): void {
     const kept = this.#bookmark.arriveAt(this.#place);
-    this.#attempt.stop();
+    this.#attempt.clear();
     this.#playback.begin(run);
     const source = this.#controller.source;
     const lesson = lessonOf(run, source);
@@ -278,7 +278,7 @@ export class Guide implements GuideListener {
   /** Plays to a step's moment. */
   #playStep(at: number, keepsText = false): void {
     const playback = this.#playback;
-    this.#attempt.stop();
+    this.#attempt.clear();
     playback.goTo(playback.beginUs(at, this.#stepFrom(at, -1)));
     if (this.#reopenAt(at)) {
       return;
@@ -308,7 +308,7 @@ export class Guide implements GuideListener {
 
   /** Jumps to the moment of a step. That moment must already be known from a look-ahead. */
   #arrive(at: number): void {
-    this.#attempt.stop();
+    this.#attempt.clear();
     this.#change({ ...FRESH, at, phase: "waiting", mistake: this.#mistakeAt(at) });
     this.#playback.goTo(this.#playback.endUs(at));
     if (!this.#reopenAt(at)) {
