@@ -297,6 +297,21 @@ test("“Help” leads to the run by hand, where Figure 8 takes 43 clicks", asyn
   await expect(cluster.getByRole("button", { name: /Cut off|Heal/ })).toHaveCount(0);
 });
 
+test("the long sentence about a flaw covers no move", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const cluster = await openByHand(page);
+  await call(cluster, ({ controller }) =>
+    controller.attempt({ break_rule: { flaw: "commits-older-term" } }),
+  );
+  for (const move of FIGURE_8.split(" ").slice(0, 32)) {
+    await buttonOf(cluster, move).click();
+  }
+  const sentence = cluster.locator("raft-now .narration");
+  await expect(sentence).toContainText("commits-older-term");
+  const { y, height } = await boxOf(sentence);
+  expect(y + height).toBeLessThanOrEqual((await boxOf(cluster.locator("raft-network"))).y);
+});
+
 test("Figure 8 can be played by keyboard, and the focus stays in the list", async ({ page }) => {
   const cluster = await openByHand(page);
   const isFocused = (button: Locator) => button.evaluate((it) => it.matches(":focus"));

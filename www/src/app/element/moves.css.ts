@@ -49,6 +49,12 @@ export const movesLayout = css`
         inset: var(--_panel-top) var(--_margin) var(--_gap) auto;
         width: var(--_panel-width);
       }
+      /* The line is right above the panel, and must not grow over its buttons. */
+      .laboratory.moves.site .top .line > raft-now[waits] {
+        align-items: safe center;
+        max-height: 100%;
+        overflow-y: auto;
+      }
       /* The two panels share one column. */
       .moves.sided > raft-network {
         bottom: 38%;

@@ -19,6 +19,9 @@ import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, LARGE_LINE, PHONE } from "../ui/styles/widths.css.js";
 import { questionsOf } from "./inspector/questions.js";
 
+/** A longer sentence about a move gets smaller letters, because it stays until the next move. */
+const MOVE_LENGTH_MAX = 200;
+
 export class RaftNarratorLine extends Part {
   static override properties = { tabbed: { attribute: false }, full: { attribute: false } };
   static override readonly draws = [
@@ -92,6 +95,9 @@ export class RaftNarratorLine extends Part {
       :host([previews]) .narration span,
       .narration.alone:has(+ .again) span {
         display: block;
+      }
+      :host([long]) .narration {
+        font-size: min(1em, max(0.8125rem, 0.7em));
       }
       /* The counter shares the room of “Skip”. More width would change how captions are divided, and so their timing. */
       .counter {
@@ -193,6 +199,7 @@ export class RaftNarratorLine extends Part {
       root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", isStressed(line));
+    this.toggleAttribute("long", line?.kind === "move" && line.text.length > MOVE_LENGTH_MAX);
     this.toggleAttribute("previews", this.controller.state.showsPoster === true);
   }
 
