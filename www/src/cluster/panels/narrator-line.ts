@@ -199,7 +199,8 @@ export class RaftNarratorLine extends Part {
       root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", isStressed(line));
-    this.toggleAttribute("long", line?.kind === "move" && line.text.length > MOVE_LENGTH_MAX);
+    const isAboutMove = line?.kind === "move" && line.caption === undefined;
+    this.toggleAttribute("long", isAboutMove && line.text.length > MOVE_LENGTH_MAX);
     this.toggleAttribute("previews", this.controller.state.showsPoster === true);
   }
 
