@@ -402,6 +402,22 @@ test("what is set before the element is known is kept", async ({ page }) => {
   ).toEqual({ seed: 77, speed: 2, level: "play", playing: false, replicas: 3 });
 });
 
+test("a tag keeps its file if a router assigns `src` to itself before the element is known", async ({
+  page,
+}) => {
+  await openPage(page);
+  await page.route("**/three.json", (route) => route.fulfill({ json: { replicas: 3 } }));
+  await page.evaluate(() => {
+    const tag = '<raft-cluster id="early" src="three.json"></raft-cluster>';
+    const { body } = new DOMParser().parseFromString(tag, "text/html");
+    Object.assign(body.children[0] ?? {}, { src: undefined });
+    document.body.replaceChildren(...body.children);
+  });
+  const cluster = page.locator("#early");
+  await ready(cluster);
+  expect(await call(cluster, (it) => it.snapshot?.view.replicas.length)).toBe(3);
+});
+
 test("“At this moment” in “Embed” gives what shows this very moment elsewhere", async ({
   page,
 }) => {

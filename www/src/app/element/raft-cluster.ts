@@ -174,6 +174,10 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set src(src: string | null | undefined) {
+    // Material for MkDocs assigns each `src` to itself before the element is upgraded, when it is still undefined.
+    if (src === undefined && !this.hasUpdated && this.hasAttribute("src")) {
+      return;
+    }
     this.#src = String(src ?? "").trim();
     // The view may arrive after a router has changed the page's address.
     const isAddress = this.#src !== "" && URL.canParse(this.#src, this.baseURI);
