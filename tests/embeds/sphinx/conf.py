@@ -1,10 +1,10 @@
+from pygments.lexers import TextLexer
+
 project = "Distributed systems"
 html_static_path = ["_static"]
 html_js_files = [("raftarium.js", {"defer": ""})]
-
-from pygments.lexers import TextLexer
-
 extensions = ["myst_parser"]
+
 
 def setup(app):
     app.add_lexer("raft-story", TextLexer)
