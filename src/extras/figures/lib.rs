@@ -11,6 +11,8 @@
 
 #![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+// Some items serve only the adapters. A build with the adapters still finds the items that nothing uses.
+#![cfg_attr(not(feature = "adapters"), allow(dead_code, unused_imports))]
 
 #[cfg(feature = "adapters")]
 pub mod adapters;
