@@ -74,6 +74,13 @@ test("a move repeats no hint, and a step's text does not repeat its heading", as
   expect((await heard()).split(heading)).toHaveLength(2);
 });
 
+// Chromium reports a change of text outside a paragraph as a change of the whole region, which has the hint.
+test("the note about whose turn it is has its own paragraph", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-4.6");
+  await call(cluster, ({ controller }) => controller.guide.letRun());
+  await expect(cluster.locator(".feedback > .turn").getByRole("paragraph")).toHaveCount(1);
+});
+
 test("the first screen speaks its invitation", async ({ page }) => {
   const cluster = await openAsVisitor(page, "");
   await goTo(cluster, 500_000);

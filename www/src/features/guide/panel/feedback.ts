@@ -132,21 +132,24 @@ function success(state: GuideState, task: Task) {
     ${isShorter && !shown ? html`<p class="way">${lessons.short_way}${space()}${sentences(state, solutionText(task, state))}</p>` : nothing}`;
 }
 
-/** Renders a note that tells the learner either to watch the cluster or to make the next move. */
+/**
+ * Renders a note that tells the learner either to watch the cluster or to make the next move. It needs its own
+ * paragraph, or Chromium makes a screen reader repeat the hint with it.
+ */
 export function turn(guide: Guide, state: GuideState) {
   const { rests, phase, notYet, undone, solved, guessed, made, lesson, at } = state;
   const isAstray = notYet !== undefined || undone;
   if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
     const invitation = isAstray ? words.go_on_or_again : words.paused;
     return html`<div class="turn">
-      <span>${hasMoveLeft(state) ? invitation : words.paused_without_move}</span>
+      <p>${hasMoveLeft(state) ? invitation : words.paused_without_move}</p>
       ${isAstray && made.length > 0 ? undoButton(guide) : nothing}
       <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
     </div>`;
   }
   const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
   return runs
-    ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>`
+    ? html`<div class="turn"><p>${unbroken(watchText(guide.school, state))}</p></div>`
     : nothing;
 }
 
