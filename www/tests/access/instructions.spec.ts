@@ -77,8 +77,17 @@ test("a move repeats no hint, and a step's text does not repeat its heading", as
 // Chromium reports a change of text outside a paragraph as a change of the whole region, which has the hint.
 test("the note about whose turn it is has its own paragraph", async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-4.6");
-  await call(cluster, ({ controller }) => controller.guide.letRun());
-  await expect(cluster.locator(".feedback > .turn").getByRole("paragraph")).toHaveCount(1);
+  const note = cluster.locator(".feedback > .turn").getByRole("paragraph");
+  await call(cluster, ({ controller }) => {
+    controller.guide.letRun();
+    controller.pause();
+  });
+  await expect(note).toHaveText(/^Watch/);
+  await call(cluster, ({ controller }) => {
+    controller.attempt({ crash: { replica: 1 } });
+    controller.play();
+  });
+  await expect(note).toHaveText(/^Paused/);
 });
 
 test("the first screen speaks its invitation", async ({ page }) => {
