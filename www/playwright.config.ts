@@ -12,6 +12,11 @@ const site = isQuickBuild ? "dist-dev" : "dist-solutions";
 const base = "/some/sub/path/";
 const url = `http://127.0.0.1:${port}${base}`;
 
+/** The files whose tests may start a browser. All other tests run in Node.js alone. */
+const IN_BROWSER = "*.browser.spec.ts";
+/** Playwright prints this path if one of those other tests asks for a browser. */
+const NO_BROWSER = `(a test that needs a browser belongs in a file ${IN_BROWSER})`;
+
 export default defineConfig({
   testDir: "tests",
   outputDir: "test-results",
@@ -23,7 +28,11 @@ export default defineConfig({
   // Nothing here measures time: a machine with other work to do may be slow.
   timeout: 400_000,
   expect: { timeout: 60_000 },
-  reporter: isQuickBuild ? [["list"], ["./tests/fixture/quick-build.ts"]] : "list",
+  reporter: [
+    ["list"],
+    ["./tests/fixture/browser-limit.ts"],
+    ...(isQuickBuild ? [["./tests/fixture/quick-build.ts"] as const] : []),
+  ],
   use: {
     baseURL: url,
     // Otherwise a missing button holds up its worker for the whole timeout of a test.
@@ -31,7 +40,14 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",
   },
-  projects: [{ name: "chromium", use: { browserName: "chromium", launchOptions: LAUNCH_OPTIONS } }],
+  projects: [
+    {
+      name: "node",
+      testIgnore: IN_BROWSER,
+      use: { launchOptions: { executablePath: NO_BROWSER } },
+    },
+    { name: "browser", testMatch: IN_BROWSER, use: { launchOptions: LAUNCH_OPTIONS } },
+  ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --config tests/fixture/vite.config.ts --outDir ${site} --strictPort --port ${port} --base ${base}`,
     url,

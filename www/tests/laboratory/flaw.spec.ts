@@ -135,7 +135,7 @@ test("the menu has every demonstration of a flaw", ({ lab }) => {
   expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
 });
 
-test("every demonstration shows its flaw at its very event", { tag: "@all" }, ({ lab }) => {
+test("every demonstration shows its flaw at its very event", ({ lab }) => {
   const { controller } = lab;
   controller.speed = 20;
   for (const { name, property, event } of sizes) {

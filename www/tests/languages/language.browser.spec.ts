@@ -80,7 +80,7 @@ test("English is found in a placeholder, and names are left alone", () => {
   );
 });
 
-test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
+test("the lessons can be translated", async ({ page }) => {
   // The first picture stays until the core arrives.
   await page.route(
     "**/*.wasm",
@@ -112,7 +112,7 @@ test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
   await visit("rules", "raft-lessons button");
 });
 
-test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
+test("the laboratory can be translated", async ({ page }) => {
   const cluster = await openPage(page, "?lang=zh-Hans&scenario=leader-crash#laboratory");
   const click = (part: string) => cluster.locator(part).first().click();
   await goTo(cluster, 1_500_000);
@@ -204,7 +204,7 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await check(cluster.locator("raft-clients .judgement b"));
 });
 
-test("a table and a story can be translated", { tag: "@all" }, async ({ page }) => {
+test("a table and a story can be translated", async ({ page }) => {
   // Captions and the names of rows are the author's own words.
   const body = `<!doctype html><html lang="zh-Hans"><meta charset="utf-8"><link rel="icon" href="data:,">
     <script type="module" src="raftarium.mjs"></script>

@@ -16,7 +16,7 @@ import { CHAPTERS, TASKS } from "./lesson-files.js";
 const isolate = (replica: number) => ({ isolate: { replica } });
 
 test(
-  "every step and task that plays has its own sentence on what to watch @all",
+  "every step and task that plays has its own sentence on what to watch",
   withLearner((learner) => {
     const { guide } = learner;
     const lacking: string[] = [];

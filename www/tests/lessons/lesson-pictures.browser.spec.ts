@@ -19,8 +19,8 @@ import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 const COURSE = new URL("../../../src/runs/lesson/chapters/", import.meta.url);
 /** A small phone has the least room, and shows every lesson. The other screens each show every third. */
 const SCREENS = [
-  { viewport: { width: 1280, height: 800 }, tag: ["@all", "@wide"], turns: [0] },
-  { viewport: { width: 390, height: 844 }, tag: ["@all", "@wide"], turns: [2] },
+  { viewport: { width: 1280, height: 800 }, tag: "@wide", turns: [0] },
+  { viewport: { width: 390, height: 844 }, tag: "@wide", turns: [2] },
   { viewport: { width: 360, height: 740 }, tag: [], turns: [0, 1, 2] },
 ];
 const HAS_EVERY_SIZE = EVERY_SIZE || Boolean(env.RAFTARIUM_PICTURES);

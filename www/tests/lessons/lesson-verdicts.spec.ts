@@ -234,7 +234,7 @@ test(
 );
 
 test(
-  "every dead end can be reached, and no run wins after one @all @wide",
+  "every dead end can be reached, and no run wins after one @wide",
   withLearner((learner) => {
     const unreached = new Set<object>(CHAPTERS.flatMap(({ dead_ends = [] }) => dead_ends));
     const finished = new Set<string>();

@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "no step and no answer has two stamps @all",
+  "no step and no answer has two stamps",
   withLearner((learner) => {
     const { guide } = learner;
     let stamped = 0;

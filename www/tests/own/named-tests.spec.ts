@@ -66,7 +66,7 @@ test("a crash in a test has its line, and each test has its sign", async ({ page
   );
 });
 
-test("an endless loop or a syntax error ends the tests", { tag: "@all" }, async () => {
+test("an endless loop or a syntax error ends the tests", async () => {
   const loop = await afterRun(
     STORE.replace(/"read"\)\s+return/, '"read") for (;;) value ='),
     "store",

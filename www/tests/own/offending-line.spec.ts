@@ -73,13 +73,13 @@ test("a test that fails for another reason does not quote its rule", async () =>
   expect(textsIn(shown.checklist, "small")).toEqual([]);
 });
 
-test("of two answers in one step, the wrong one is marked", { tag: "@all" }, async () => {
+test("of two answers in one step, the wrong one is marked", async () => {
   const refusal = 'reply(from, body, { type: "error", code: 11 });';
   const { marked } = await show("store", /^A read returns the/, "apply(body));", `$&\n${refusal}`);
   expect(marked).toBe(refusal);
 });
 
-test("a forbidden vote or heartbeat is named, and has its line", { tag: "@all" }, async () => {
+test("a forbidden vote or heartbeat is named, and has its line", async () => {
   const claim = /^A candidate of an earlier term gets no vote$/;
   const vote = await show("elections", claim, "body.term === term && ", "");
   expect(vote.heading).toBe("n5 voted for a candidate of an earlier term");
@@ -93,7 +93,7 @@ test("a forbidden vote or heartbeat is named, and has its line", { tag: "@all" }
   expect(heartbeat.marked).toContain('type: "append"');
 });
 
-test("an error in an async helper that nobody awaits has its line", { tag: "@all" }, async () => {
+test("an error in an async helper that nobody awaits has its line", async () => {
   const [right, wrong] = ["function onVoted(from, body) {", "async $&\nvotes.push(from);"];
   const { verdict, marked } = await show("elections", /^A single replica/, right, wrong);
   expect(verdict).toContain("TypeError");

@@ -44,9 +44,7 @@ test("the rules, the starters' lines, the failed tests and the advice fit 1280 Ã
   await expect(passed).toBeFocused();
 });
 
-test("a kept test that fails takes the tick, until it is removed", { tag: "@all" }, async ({
-  page,
-}) => {
+test("a kept test that fails takes the tick, until it is removed", async ({ page }) => {
   await open(page, "store", solution("store").replace("to : value", "to : value % 987654"));
   const tick = page.getByRole("link", { name: /^Stage 1: Store, passed/ });
   await runTests(page);

@@ -84,7 +84,7 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
 test("each kind of click that the manual names answers its question", ({ sharedPage: page }) =>
   expectAnswers(page, SAMPLE));
 
-test("the manual's clicks answer other questions too", { tag: ["@all", "@wide"] }, async ({
+test("the manual's clicks answer other questions too", { tag: "@wide" }, async ({
   sharedPage: page,
 }) => {
   test.slow();
