@@ -1,13 +1,14 @@
 /** A script's calls go to the run that it has last asked for, whichever property holds that run's source. */
+import type { Page } from "@playwright/test";
 import { Simulation } from "../../pkg/raftarium.js";
 import { call, expect, openPage, test } from "../cluster.js";
 import { Driver } from "../driver.js";
-import { HOST_SEEDS, seeds } from "../wide.js";
-import { host } from "./host-page.js";
+import { EVERY_CASE, HOST_SEEDS, seeds } from "../wide.js";
+import { host, rehost } from "./host-page.js";
 import { type Batch, type Command, FIRST_SEED, Model, type Outcome } from "./source-model.js";
 
 /** The number of elements for each seed. Only a new element has a first source. */
-const ELEMENTS = 16;
+const ELEMENTS = EVERY_CASE ? 16 : 8;
 const BATCHES = 8;
 
 function linkTo(title: string, paused: boolean): string {
@@ -131,54 +132,56 @@ for (const seed of seeds(HOST_SEEDS, 1)) {
   });
 }
 
-test("a waiting seek pauses a link that plays, and a later play() still holds", async ({
-  sharedPage: page,
-}) => {
-  // This loads the core for `linkTo`.
-  new Driver();
-  const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
-  const states = await cluster.evaluate(
-    async (element, link) => {
-      const it = element as HTMLElementTagNameMap["raft-cluster"];
-      const states = [];
-      for (const plays of [false, true]) {
-        it.link = link;
-        it.goTo(5);
-        if (plays) it.play();
-        await new Promise((resolve) => setTimeout(resolve));
-        states.push([it.playing, (it.simulation?.events ?? 0) >= 5]);
-      }
-      return states;
-    },
-    linkTo("Plays", false),
-  );
-  expect(states).toEqual([
-    [false, true],
-    [true, true],
-  ]);
-});
-
-test("a source that fails while the element is outside the page leaves its old run", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await host(page, '<raft-cluster scenario="failover" paused></raft-cluster>');
-  const [before, after] = await call(cluster, async (it) => {
-    it.apply({ crash: { replica: 2 } });
-    const before = it.simulation?.digest();
-    it.remove();
-    it.scenario = "failovr";
-    document.body.append(it);
-    await new Promise((resolve) => it.addEventListener("raft-ready", resolve));
-    return [before, it.simulation?.digest()];
-  });
-  expect(after).toBe(before);
-  await expect(cluster.getByRole("alert")).toContainText("failovr");
-});
-
-for (const name of ["failovr", "lesson-44"]) {
-  test(`the site opens a cluster below the error for ${name}`, async ({ page }) => {
-    const cluster = await openPage(page, `?scenario=${name}`);
-    await expect(cluster.getByRole("alert")).toContainText(name);
-    await expect(cluster.locator("raft-stage")).toBeVisible();
-  });
+async function expectClusterBelowError(page: Page, name: string): Promise<void> {
+  const cluster = await openPage(page, `?scenario=${name}`);
+  await expect(cluster.getByRole("alert")).toContainText(name);
+  await expect(cluster.locator("raft-stage")).toBeVisible();
 }
+
+test("a source that waits or fails leaves a run in the element", async ({ sharedPage: page }) => {
+  await test.step("a waiting seek pauses a link that plays, and a later play() still holds", async () => {
+    // This loads the core for `linkTo`.
+    new Driver();
+    const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
+    const states = await cluster.evaluate(
+      async (element, link) => {
+        const it = element as HTMLElementTagNameMap["raft-cluster"];
+        const states = [];
+        for (const plays of [false, true]) {
+          it.link = link;
+          it.goTo(5);
+          if (plays) it.play();
+          await new Promise((resolve) => setTimeout(resolve));
+          states.push([it.playing, (it.simulation?.events ?? 0) >= 5]);
+        }
+        return states;
+      },
+      linkTo("Plays", false),
+    );
+    expect(states).toEqual([
+      [false, true],
+      [true, true],
+    ]);
+  });
+
+  await test.step("a source that fails while the element is outside the page leaves its old run", async () => {
+    const cluster = await rehost(page, '<raft-cluster scenario="failover" paused></raft-cluster>');
+    const [before, after] = await call(cluster, async (it) => {
+      it.apply({ crash: { replica: 2 } });
+      const before = it.simulation?.digest();
+      it.remove();
+      it.scenario = "failovr";
+      document.body.append(it);
+      await new Promise((resolve) => it.addEventListener("raft-ready", resolve));
+      return [before, it.simulation?.digest()];
+    });
+    expect(after).toBe(before);
+    await expect(cluster.getByRole("alert")).toContainText("failovr");
+  });
+
+  await test.step("the site opens a cluster below the error for failovr", () =>
+    expectClusterBelowError(page, "failovr"));
+});
+
+test("the site opens a cluster below the error for lesson-44", ({ page }) =>
+  expectClusterBelowError(page, "lesson-44"));
