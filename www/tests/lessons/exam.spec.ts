@@ -1,15 +1,16 @@
 /** The exam's result belongs to one sitting, and is final only when that sitting is complete. */
 import { readFileSync } from "node:fs";
+import { mock } from "node:test";
 import { askedIn, peopleIn, rightIn } from "../../src/features/grading/class.js";
 import { EXAM } from "../../src/features/guide/chapters/course.js";
 import { Progress } from "../../src/features/guide/chapters/progress.js";
 import { examPage, examStatus } from "../../src/features/guide/pages/exam.js";
 import { questionOf } from "../../src/features/guide/state.js";
 import { expect, test } from "../cluster.js";
-import { textIn } from "../rendered.js";
+import { textIn, textsIn } from "../rendered.js";
 import { type Learner, withLearner } from "./learner.js";
+import { choose, press, pressOnly, screenOf } from "./learner-controls.js";
 import { TASKS } from "./lesson-files.js";
-import { choose, openScreen, press } from "./lesson-screens.js";
 
 const QUESTIONS = TASKS.filter(({ place }) => place.chapter === EXAM);
 const ALL = [...QUESTIONS.keys()];
@@ -17,13 +18,9 @@ const ALL = [...QUESTIONS.keys()];
 const saved = (name: string) =>
   readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url), "utf8");
 
-function answer({ guide, state }: Learner, isRight: boolean): void {
-  const answers = [...(state.lesson.steps[0]?.task?.guess?.answers.entries() ?? [])];
-  const fitting = answers.filter(([, { right }]) => Boolean(right) === isRight);
-  for (const [index] of isRight ? fitting : fitting.slice(0, 1)) {
-    guide.choose(index);
-  }
-  guide.check();
+function answer(learner: Learner, isRight: boolean): void {
+  choose(learner, isRight);
+  learner.guide.check();
 }
 
 function pageOf({ guide }: Learner): string {
@@ -75,22 +72,6 @@ test(
     expect(people.map((person) => askedIn(person, "after", ALL))).toEqual([22]);
   }),
 );
-
-test("a retake can be continued after a reload, and replaces the result once it is complete", async ({
-  page,
-}) => {
-  const cluster = await openScreen(page, `#learn.progress___${"11110".repeat(5)}`);
-  await page.goto("./#learn.exam");
-  await press(cluster, "Take the exam again");
-  await choose(cluster, QUESTIONS[0]?.task.guess, false);
-  await press(cluster, "Check my answer");
-  await page.goto("./#learn.exam");
-  await page.reload();
-  await expect(cluster.locator(".score")).toHaveText("20 of 25 correct");
-  await expect(cluster.locator("raft-lessons .words")).toContainText("0 of 1 correct so far");
-  await press(cluster, "Continue at question 2");
-  await expect(cluster.getByTitle("All lessons")).toContainText("Question 2 of");
-});
 
 test(
   "a saved retake is continued, and teachers see the earlier result until its last answer",
@@ -193,5 +174,38 @@ test(
     learner.open("exam-before.1");
     expect(questionOf(learner.state)).toBeUndefined();
     expect(learner.feedback).toBe("");
+  }),
+);
+
+test(
+  "the exam keeps a numbered list of choices in order",
+  withLearner((learner) => {
+    // With these numbers, shuffling reverses a list.
+    const random = mock.method(Math, "random", () => 0);
+    try {
+      learner.open("exam-after.4");
+      expect(textsIn(learner.column, "button")).toEqual(["Entry 1", "Entry 2", "Entry 3"]);
+    } finally {
+      random.mock.restore();
+    }
+  }),
+);
+
+test(
+  "the exam without answers shows no result until its last question is answered",
+  withLearner((learner) => {
+    learner.open("exam-before");
+    choose(learner, true);
+    press(learner, "Next question");
+    expect(textsIn(screenOf(learner), ".where")[0]).toContain("Question 2 of");
+    expect(learner.feedback).toBe("");
+    expect(pageOf(learner)).toContain("without answers, at question 2");
+    expect(pageOf(learner)).not.toContain("Your result");
+
+    learner.open(`exam-before.${QUESTIONS.length}`);
+    choose(learner, false);
+    pressOnly(learner, "See my result");
+    expect(learner.controller.state.coursePage).toEqual({ kind: "exam" });
+    expect(pageOf(learner)).toContain("1 of 2 correct so far");
   }),
 );

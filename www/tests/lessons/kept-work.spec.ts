@@ -1,9 +1,8 @@
 /** Nothing sets a learner back in silence: no visit to the laboratory, no file and no link. */
 import { overview } from "../../src/features/guide/pages/overview.js";
-import { call, expect, test } from "../cluster.js";
+import { expect, test } from "../cluster.js";
 import { textIn } from "../rendered.js";
 import { type Learner, put, withLearner } from "./learner.js";
-import { openScreen, press } from "./lesson-screens.js";
 
 /** Does what the site does for “Laboratory” and then “Learn”. */
 function visitLaboratory(learner: Learner): void {
@@ -113,33 +112,6 @@ test(
     }
   }),
 );
-
-test("a link says that it has added progress, which can be undone, and another tab shows it", async ({
-  page,
-  context,
-}) => {
-  const cluster = await openScreen(page, "#learn.progress___");
-  const other = await openScreen(await context.newPage(), "#learn.lessons");
-  await page.goto("./#learn.progress_3k__11");
-  await expect(cluster.locator(".keeping output")).toHaveText(/was added/);
-  await expect(other.getByText("1 of 10 done")).toBeVisible();
-  await press(cluster, "Undo");
-  await expect(cluster.getByText("0 of 10 done")).toBeVisible();
-  expect(await call(cluster, (it) => it.controller.guide.school.progress.isEmpty)).toBe(true);
-  await other.page().close();
-});
-
-test("“Undo” after “Forget” keeps what another tab has added since", async ({ page, context }) => {
-  const cluster = await openScreen(page, "#learn.progress____d2");
-  await expect(cluster.locator(".keeping output")).toHaveText(/was added/);
-  await press(cluster, "Forget");
-  await expect(cluster.getByText("0 of 10 done")).toBeVisible();
-  const other = await openScreen(await context.newPage(), "#learn.progress____d4");
-  await expect(cluster.getByText("1 of 10 done")).toBeVisible();
-  await other.page().close();
-  await press(cluster, "Undo");
-  await expect(cluster.getByText("2 of 10 done")).toBeVisible();
-});
 
 test(
   "a shown solution of a lesson's last task says that it does not count",

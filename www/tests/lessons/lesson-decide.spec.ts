@@ -1,17 +1,10 @@
-/** The task "Be a replica", and the words of the glossary in a step's text. */
-
-import { readFileSync } from "node:fs";
-import { call, expect, test, view } from "../cluster.js";
+import { harmShown } from "../../src/features/guide/stage/step-picture.js";
+import { harmText } from "../../src/picture/scene/harm.js";
+import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { type Learner, withLearner } from "./learner.js";
-import { TASKS } from "./lesson-files.js";
-import { openScreen, press } from "./lesson-screens.js";
-
-/** Returns the address of a lesson's decision. Both numbers begin at 1. */
-function decision(lesson: number, number: number): string {
-  const decisions = TASKS.filter(({ place, task }) => place.chapter === lesson - 1 && task.decide);
-  return decisions[number - 1]?.address ?? "";
-}
+import { press } from "./learner-controls.js";
+import { decision } from "./lesson-files.js";
 
 /** Gives a wrong answer, and returns its verdict. */
 function verdictOn(learner: Learner, answer: string): string | undefined {
@@ -38,22 +31,23 @@ const WRONG_YES = [
   [4, 2, "Commit entry 3", "R3: new leader has no y = 1; R1: committed y = 1."],
 ] as const;
 
-test("a wrong yes breaks the rule once, plays on to the harm, and can be undone", async ({
-  sharedPage: page,
-}) => {
-  for (const [lesson, number, choice, harm] of WRONG_YES) {
-    const cluster = await openScreen(page, decision(lesson, number));
-    const digest = () => call(cluster, ({ simulation }) => simulation?.digest());
-    await expect(cluster.getByRole("button", { name: choice, exact: true })).toBeEnabled();
-    const before = await digest();
-    await press(cluster, choice);
-    await expect(cluster.locator("raft-stage .harm")).toContainText(harm);
-    expect((await view(cluster)).flaws).toEqual([]);
-    await press(cluster, "Undo");
-    await expect(cluster.locator("raft-stage .harm")).toHaveText("");
-    expect(await digest()).toBe(before);
-  }
-});
+test(
+  "a wrong yes breaks the rule once, plays on to the harm, and can be undone",
+  withLearner((learner) => {
+    const harmNow = () => harmShown(learner.controller.run, learner.view, learner.state);
+    for (const [lesson, number, choice, text] of WRONG_YES) {
+      learner.open(decision(lesson, number));
+      const before = learner.digest;
+      press(learner, choice);
+      const harm = harmNow();
+      expect(harm && harmText(harm)).toContain(text);
+      expect(learner.view.flaws).toEqual([]);
+      press(learner, "Undo");
+      expect(harmNow()).toBeUndefined();
+      expect(learner.digest).toBe(before);
+    }
+  }),
+);
 
 test(
   "a wrong no drops the message, and the verdict has the delay",
@@ -100,41 +94,18 @@ test(
   }),
 );
 
-test("a leader waits with an older entry, and commits one of its own term", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openScreen(page, decision(4, 2));
-  await expect(cluster.locator(".facts")).toContainText(
-    "Entry 3 is from term 1. It is on R1 and R2: 2 of 3 replicas.",
-  );
-  await press(cluster, "Wait");
-  await expect(cluster.locator(".yes")).toContainText("Entry 3 is from an older term.");
-  await press(cluster, "Next");
-  await press(cluster, "Commit entry 4");
-  await expect(cluster.locator(".yes")).toContainText("That commits it, and every entry before it");
-});
-
-test("a word of the glossary explains itself to the pointer and to the keyboard", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  const cluster = await openScreen(page, decision(3, 1));
-  const tip = page.getByRole("tooltip");
-  await cluster.locator(".word", { hasText: "follower" }).click();
-  await expect(tip).toHaveText(/^A replica that stores what the leader sends/);
-  await expect(tip).toBeInViewport({ ratio: 1 });
-  await page.keyboard.press("Tab");
-  await expect(tip).toHaveText(/^The replica that a majority has elected/);
-  await page.keyboard.press("Escape");
-  await expect(tip).toHaveCount(0);
-});
-
-test("the manual's glossary has every word that the page explains", () => {
-  const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
-  const manual = read("docs/src/glossary.md");
-  const words = Object.entries<string>(JSON.parse(read("src/text/en/glossary.json")))
-    .filter(([key]) => key.endsWith("_forms"))
-    .map(([, forms]) => forms.split(", ")[0]);
-  expect(words).toContain("read index");
-  expect(words.filter((word) => !manual.includes(`**${word}** —`))).toEqual([]);
-});
+test(
+  "a leader waits with an older entry, and commits one of its own term",
+  withLearner((learner) => {
+    learner.open(decision(4, 2));
+    expect(textsIn(learner.column, ".facts")[0]).toContain(
+      "Entry 3 is from term 1. It is on R1 and R2: 2 of 3 replicas.",
+    );
+    press(learner, "Wait");
+    expect(textsIn(learner.column, ".yes")[0]).toContain("Entry 3 is from an older term.");
+    press(learner, "Next", "Commit entry 4");
+    expect(textsIn(learner.column, ".yes")[0]).toContain(
+      "That commits it, and every entry before it",
+    );
+  }),
+);

@@ -49,3 +49,9 @@ export function findTask(isWanted: (task: Task) => unknown): CourseTask {
 export function scenarioSteps(name: string): Partial<Step>[] {
   return read(`scenarios/${name}.json`);
 }
+
+/** Returns the address of a lesson's decision. Both numbers begin at 1. */
+export function decision(lesson: number, number: number): string {
+  const decisions = TASKS.filter(({ place, task }) => place.chapter === lesson - 1 && task.decide);
+  return decisions[number - 1]?.address ?? "";
+}

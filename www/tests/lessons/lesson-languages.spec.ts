@@ -15,18 +15,15 @@ import { lessonEnd } from "../../src/features/guide/pages/rules.js";
 import { feedback } from "../../src/features/guide/panel/feedback.js";
 import { flawNote } from "../../src/features/guide/panel/flaw-note.js";
 import { whereabouts } from "../../src/features/guide/panel/whereabouts.js";
-import { stepPicture } from "../../src/features/guide/stage/step-picture.js";
-import { stepParts } from "../../src/features/guide/stage/style.js";
 import { piecesOf } from "../../src/features/guide/step-text.js";
 import { watchText } from "../../src/features/guide/watch.js";
-import { Spotlight } from "../../src/picture/scene/spotlight.js";
-import { draw, expectNoFaults } from "../geometry/pictures.js";
+import { expectNoFaults } from "../geometry/pictures.js";
 import { CHINESE, inLanguage, strayEnglish } from "../languages.js";
 import { textIn, textsIn } from "../rendered.js";
 import { EVERY_SIZE } from "../wide.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS } from "./lesson-files.js";
-import { illegibleIn } from "./lesson-sketch.js";
+import { illegibleIn, LAPTOP, PHONE, pictureOf, picturesOf } from "./lesson-sketch.js";
 
 /** The pseudo-language with Chinese lists, whose “and” would otherwise count as English. */
 const PSEUDO = new Language("en-XA", "zh-Hans").add(pseudoLanguage());
@@ -46,11 +43,6 @@ const SAMPLE = new Language("zh-Hans").add({
     "glossary.commit_index_forms": "提交索引",
   },
 });
-/** The stages of a phone and of a laptop. */
-const STAGES = [
-  { width: 374, height: 440 },
-  { width: 870, height: 740 },
-];
 
 test("names are found in Chinese, and in a sentence that fell back to English", () =>
   inLanguage(SAMPLE, () => {
@@ -87,9 +79,10 @@ test("the glossary marks whole terms once, in Chinese and in English", () =>
     ]);
   }));
 
-function* everyStep(learner: Learner): Generator<string> {
+/** Shows each step of every `stride`th part, and yields its address. */
+function* everyStep(learner: Learner, stride = 1): Generator<string> {
   for (const [chapter, { parts }] of CHAPTERS.entries()) {
-    for (const part of parts.keys()) {
+    for (const part of parts.keys().filter((part) => (chapter + part) % stride === 0)) {
       learner.guide.school.open({ chapter, part });
       for (const step of learner.state.lesson.steps.keys()) {
         learner.guide.show(step);
@@ -98,17 +91,6 @@ function* everyStep(learner: Learner): Generator<string> {
       }
     }
   }
-}
-
-function picturesOf({ controller, guide, state }: Learner, name: string, stages = STAGES) {
-  const { run, frame } = controller;
-  if (!run || !frame || guide.school.hidesStageAt(state)) {
-    return [];
-  }
-  const parts = stepParts(state);
-  const describe = stepPicture(new Spotlight(state.lesson.steps[state.at]?.about, 1));
-  const { scene, look } = describe(controller, run, frame, { parts, reducedMotion: true });
-  return stages.map((size) => draw(name, size, parts, scene, look));
 }
 
 /** Returns the texts beside the stage, with every hint and verdict that the step has. */
@@ -141,7 +123,7 @@ test("no step, ending or page of the lessons has stray English", { tag: "@wide" 
     PSEUDO,
     withLearner((learner) => {
       const { school } = learner.guide;
-      const stages = EVERY_SIZE ? STAGES : STAGES.slice(1);
+      const stages = EVERY_SIZE ? [PHONE, LAPTOP] : [LAPTOP];
       const texts: string[] = [];
       for (const name of everyStep(learner)) {
         const drawn = picturesOf(learner, name, stages).flatMap(({ texts }) => texts);
@@ -165,11 +147,8 @@ test("the pictures of the steps are legible in Chinese", { tag: "@wide" }, () =>
   inLanguage(
     CHINESE,
     withLearner((learner) => {
-      let turn = 0;
-      for (const name of everyStep(learner)) {
-        // To save time, every third step is drawn for a phone, unless `RAFTARIUM_EVERY_SIZE` is set.
-        turn += 1;
-        const stages = EVERY_SIZE ? STAGES : STAGES.slice(0, Number(turn % 3 === 0));
+      const stages = EVERY_SIZE ? [PHONE, LAPTOP] : [PHONE];
+      for (const name of everyStep(learner, EVERY_SIZE ? 1 : 4)) {
         expectNoFaults(picturesOf(learner, name, stages), illegibleIn);
       }
     }),
@@ -182,7 +161,7 @@ test("progress, codes, recordings and the subjects of pictures are the same in e
     const { controller, guide } = learner;
     const remarks = ["lesson-7.5", "lesson-7.9.3"].map((address) => {
       learner.open(address);
-      return picturesOf(learner, address)[0]?.scene.facts?.remarks.map(({ end }) => end);
+      return pictureOf(learner, PHONE).scene.facts?.remarks.map(({ end }) => end);
     });
     learner.open("lesson-7.2");
     expect(learner.play(...learner.solution).solved).toBe(true);

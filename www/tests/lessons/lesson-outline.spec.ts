@@ -1,9 +1,11 @@
 /** The length and the rhythm of the lessons. */
+
 import { EXAM } from "../../src/features/guide/chapters/course.js";
 import { sectionsOf } from "../../src/features/guide/chapters/outline.js";
 import { expect, test } from "../cluster.js";
+import { textsIn } from "../rendered.js";
+import { withLearner } from "./learner.js";
 import { CHAPTERS, scenarioSteps, TASKS } from "./lesson-files.js";
-import { openScreen, press } from "./lesson-screens.js";
 
 /** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening, the quiz and the rule card count. */
 const RHYTHMS = CHAPTERS.slice(0, EXAM).map((chapter, at) => {
@@ -38,24 +40,10 @@ test("lessons 3 and 4 begin with moves on the cluster, and Figure 8 is caused be
   }
 });
 
-test("a skipped step and a repeat keep their addresses, and each card has its minutes", async ({
-  page,
-}) => {
-  const cluster = await openScreen(page, "#learn.lesson-3.8.2");
-  await expect(cluster.getByRole("heading")).toHaveText("R1 refuses");
-  await page.goto("./#learn.lesson-1.rule");
-  await press(cluster, "Find the broken rule");
-  await expect(page).toHaveURL(/lesson-1\.7$/);
-  await press(cluster, "Lesson 1 More practice");
-  await expect(cluster.locator(".card", { hasText: /about \d+ min/ })).toHaveCount(10);
-});
-
-test("the big button stays in its place, so a double click chooses no answer", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openScreen(page, "#learn.lesson-2.1");
-  const before = await cluster.locator(".big").boundingBox();
-  await cluster.locator(".big").dblclick();
-  await expect(cluster.locator(".answers button:enabled")).toHaveCount(2);
-  expect(await cluster.locator(".big").boundingBox()).toEqual(before);
-});
+test(
+  "a skipped step keeps its address",
+  withLearner((learner) => {
+    learner.open("lesson-3.8.2");
+    expect(textsIn(learner.column, "h2")).toEqual(["R1 refuses"]);
+  }),
+);

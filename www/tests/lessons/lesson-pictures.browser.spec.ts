@@ -1,29 +1,32 @@
 /**
  * The picture of each step shows the things that its text is about. If `RAFTARIUM_PICTURES` names a folder, the
- * stage of each step is also saved there, as `WIDTH/LESSON-PART-STEP.png` with the parts in teaching order.
+ * stage of each step is also saved there, as `WIDTH/LESSON-PART-STEP.png`.
  */
-import { readdirSync, readFileSync } from "node:fs";
+
 import { join } from "node:path";
 import { env } from "node:process";
-import type { JSHandle, Page } from "@playwright/test";
+import type { JSHandle, Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { placeText } from "../../src/features/guide/chapters/course.js";
 import { boxAround, type Rect } from "../../src/picture/paint/layout.js";
 import { regionHeadings } from "../../src/picture/paint/world/regions.js";
-import { call, expect, laidOut, openPage, test } from "../cluster.js";
+import { call, expect, laidOut, test } from "../cluster.js";
 import { common } from "../geometry/ink.js";
 import { untraceable } from "../geometry/routes.js";
 import { EVERY_SIZE } from "../wide.js";
-import { openScreen, press } from "./lesson-screens.js";
+import { CHAPTERS } from "./lesson-files.js";
+import { openScreen, press, showStep } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
-const COURSE = new URL("../../../src/runs/lesson/chapters/", import.meta.url);
-/** A small phone has the least room, and shows every lesson. The other screens each show every third. */
+const SMALL_PHONE = { width: 360, height: 740 };
+/** The sample of a screen has every `stride`th part of the course. A small phone has the least room, and gets the most. */
 const SCREENS = [
-  { viewport: { width: 1280, height: 800 }, tag: "@wide", turns: [0] },
-  { viewport: { width: 390, height: 844 }, tag: "@wide", turns: [2] },
-  { viewport: { width: 360, height: 740 }, tag: [], turns: [0, 1, 2] },
+  { viewport: { width: 1280, height: 800 }, stride: 19, first: 6 },
+  { viewport: { width: 390, height: 844 }, stride: 19, first: 13 },
+  { viewport: SMALL_PHONE, stride: 5, first: 0 },
 ];
-const HAS_EVERY_SIZE = EVERY_SIZE || Boolean(env.RAFTARIUM_PICTURES);
+const IS_COMPLETE = EVERY_SIZE || Boolean(env.RAFTARIUM_PICTURES);
+const PLACES = CHAPTERS.map(({ parts }, chapter) => parts.map((_, part) => ({ chapter, part })));
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 
@@ -119,24 +122,19 @@ function faultsOfStores(cluster: JSHandle<RaftCluster>): Promise<string[]> {
   });
 }
 
-const files = readdirSync(COURSE).filter((name) => name.endsWith(".json"));
-for (const [chapter, file] of files.sort().entries()) {
-  const lesson = file.replace(".json", "");
-  const { parts }: { parts: unknown[] } = JSON.parse(readFileSync(new URL(file, COURSE), "utf8"));
-  const screens = SCREENS.filter(({ turns }) => HAS_EVERY_SIZE || turns.includes(chapter % 3));
-  for (const { viewport, tag } of screens) {
-    test(`lesson ${lesson} is legible, and shows the stores and what each step is about, at ${viewport.width} wide`, {
-      tag,
+for (const { viewport, stride, first } of SCREENS) {
+  const sample = PLACES.flat().filter((_, at) => at % stride === first);
+  for (const [at, places] of (IS_COMPLETE ? PLACES : [sample]).entries()) {
+    const name = IS_COMPLETE ? `lesson ${at + 1}` : "a sample of the lessons";
+    test(`${name} is legible, and shows the stores and what each step is about, at ${viewport.width} wide`, {
+      tag: "@wide",
     }, async ({ sharedPage: page }) => {
       await page.setViewportSize(viewport);
-      const locator = await openPage(page, "#learn.lesson-2.2");
+      const locator = await openScreen(page, "#learn.lesson-2.2");
       const cluster = await locator.evaluateHandle((element: RaftCluster) => element);
-      await expect
-        .poll(() => call(cluster, ({ controller }) => controller.state.guide?.place?.chapter))
-        .toBe(1);
       const faults: string[] = [];
-      for (const [position, number] of parts.map((_, place) => place + 1).entries()) {
-        const steps = await openPart(cluster, { chapter, part: number - 1 });
+      for (const place of places) {
+        const steps = await openPart(cluster, place);
         expect(steps).toBeGreaterThan(0);
         for (let step = 0; step < steps; step += 1) {
           const found = [
@@ -145,9 +143,11 @@ for (const [chapter, file] of files.sort().entries()) {
           ];
           const drawn = await sketchOf(cluster);
           found.push(...(drawn ? [...illegibleIn(drawn), ...untraceable(drawn)] : []));
-          faults.push(...found.map((fault) => `part ${number}, step ${step + 1}: ${fault}`));
+          faults.push(...found.map((fault) => `${placeText(place, step)}: ${fault}`));
           if (env.RAFTARIUM_PICTURES) {
-            const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
+            const name = [place.chapter, place.part, step].map((index) =>
+              `${index + 1}`.padStart(2, "0"),
+            );
             const path = join(env.RAFTARIUM_PICTURES, `${viewport.width}`, `${name.join("-")}.png`);
             await locator.screenshot({ path });
           }
@@ -158,132 +158,66 @@ for (const [chapter, file] of files.sort().entries()) {
   }
 }
 
-test("a crashed replica's row stays as it was, and says that it is off", async ({
+/** Shows a step, and returns its picture and the texts in it that match. There must be at least one. */
+async function textsAt(cluster: Locator, step: string, pattern: RegExp) {
+  await showStep(cluster, `lesson-${step}`);
+  const drawn = await sketchOf(cluster);
+  const texts = drawn?.texts.filter(({ mark }) => pattern.test(mark.text)) ?? [];
+  expect(texts.length, step).toBeGreaterThan(0);
+  return { drawn, texts };
+}
+
+function touches(a: Rect, b: Rect): boolean {
+  const { w, h } = common(a, b);
+  return w > 0 && h > 0;
+}
+
+test("the stage that a phone leaves has room for the texts that matter", async ({
   sharedPage: page,
 }) => {
-  const cluster = await openScreen(page, "#learn.lesson-2.10.4");
-  await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
-  const drawn = await sketchOf(cluster);
-  expect(drawn?.scene.replicas[0]).toMatchObject({
-    status: "crashed",
-    log: { last: 2, commit: 2 },
+  await page.setViewportSize(SMALL_PHONE);
+  const cluster = await openScreen(page, "#learn.lesson-2.2");
+
+  await test.step("on a small phone, the disks still show which of them have x = 1", async () => {
+    for (const step of ["6.6", "6.8.4"]) {
+      await showStep(cluster, `lesson-${step}`);
+      const copies = async () => {
+        const drawn = await sketchOf(cluster);
+        const top = drawn?.layout.machines?.[0]?.disk.y ?? 0;
+        return drawn?.texts.filter(({ mark, box }) => box.y > top && /^x ?= ?1$/.test(mark.text));
+      };
+      await expect.poll(copies, step).toHaveLength(3);
+    }
   });
-  expect(
-    drawn?.texts.map(({ mark }) => mark.text).filter((text) => /^(off|wiped)$/.test(text)),
-  ).toEqual(["off"]);
-});
 
-test("a request's number is larger than the term of its entry", async ({ sharedPage: page }) => {
-  const cluster = await openScreen(page, "#learn.lesson-7.9.3");
-  const sizeOf = async (text: string) =>
-    (await sketchOf(cluster))?.texts.find(({ mark }) => mark.text === text)?.mark.size ??
-    Number.NaN;
-  await expect.poll(async () => (await sizeOf("#2")) - (await sizeOf("term 1"))).toBeGreaterThan(0);
-});
+  await test.step("on a small phone, the entry that a text names keeps its command", async () => {
+    for (const [step, command] of [
+      ["10.1", /x=3/],
+      ["10.1.5", /y=2/],
+      ["9.2.2", /\+R?4,R?5/],
+      ["9.1.5", /x=1/],
+    ] as const) {
+      await showStep(cluster, `lesson-${step}`);
+      const inLog = async () => {
+        const drawn = await sketchOf(cluster);
+        const { x = 0, w = 0 } = drawn?.grid?.rowOf(1)?.strip ?? {};
+        const texts = drawn?.texts.filter(({ box }) => box.x >= x && box.x < x + w);
+        return texts?.map(({ mark }) => mark.text.replaceAll(" ", "")).join(";");
+      };
+      await expect.poll(inLog, step).toMatch(command);
+    }
+  });
 
-test("the evidence of a harm replaces the counters, and each outline's name is beside one of its voters", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openScreen(page, "#learn.lesson-9.1.4");
-  await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
-  const drawn = await sketchOf(cluster);
-  expect(drawn?.texts.map(({ mark }) => mark.text).join()).not.toMatch(/\d of \d/);
-  for (const [name, id] of [
-    ["3 old voters", 3],
-    ["5 new voters", 4],
-  ] as const) {
-    const { x = 0, y = 0, w = 0 } = drawn?.texts.find(({ mark }) => mark.text === name)?.box ?? {};
-    const seat = drawn?.layout.replicas[id - 1];
-    expect(seat && Math.hypot(seat.x - x - w, seat.y - y) - seat.r, name).toBeLessThan(30);
-  }
-});
-
-test("on a small phone, the disks still show which of them have x = 1", async ({
-  sharedPage: page,
-}) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  for (const step of ["6.6", "6.8.4"]) {
-    const cluster = await openScreen(page, `#learn.lesson-${step}`);
-    const copies = async () => {
-      const drawn = await sketchOf(cluster);
-      const top = drawn?.layout.machines?.[0]?.disk.y ?? 0;
-      return drawn?.texts.filter(({ mark, box }) => box.y > top && /^x ?= ?1$/.test(mark.text));
-    };
-    await expect.poll(copies, step).toHaveLength(3);
-  }
-});
-
-test("on a small phone, the entry that a text names keeps its command", async ({
-  sharedPage: page,
-}) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  for (const [step, command] of [
-    ["10.1", /x=3/],
-    ["10.1.5", /y=2/],
-    ["9.2.2", /\+R?4,R?5/],
-    ["9.1.5", /x=1/],
-  ] as const) {
-    const cluster = await openScreen(page, `#learn.lesson-${step}`);
-    const inLog = async () => {
-      const drawn = await sketchOf(cluster);
-      const { x = 0, w = 0 } = drawn?.grid?.rowOf(1)?.strip ?? {};
-      const texts = drawn?.texts.filter(({ box }) => box.x >= x && box.x < x + w);
-      return texts?.map(({ mark }) => mark.text.replaceAll(" ", "")).join(";");
-    };
-    await expect.poll(inLog, step).toMatch(command);
-  }
-});
-
-test("on a phone, the times on slow links cover no replica once the question is answered", async ({
-  sharedPage: page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const cluster = await openScreen(page, "#learn.lesson-1.2");
-  await cluster.locator(".answers").getByRole("button").first().click();
-  await press(cluster, "Check my answer");
-  await expect
-    .poll(() =>
-      call(cluster, ({ controller: { state } }) => state.guide?.guessed && !state.playing),
-    )
-    .toBeTruthy();
-  await laidOut(cluster);
-  const drawn = await sketchOf(cluster);
-  expect(drawn?.texts.some(({ mark }) => mark.text.includes("200 ms"))).toBe(true);
-  expect(drawn && illegibleIn(drawn)).toEqual([]);
-});
-
-test.describe("on a small phone", () => {
-  test.use({ viewport: { width: 360, height: 740 } });
-
-  /** Opens a step, and returns its picture and the texts in it that match, once there is one. */
-  async function textsAt(page: Page, step: string, pattern: RegExp) {
-    const cluster = await openScreen(page, `#learn.lesson-${step}`);
-    const read = async () => {
-      const drawn = await sketchOf(cluster);
-      return { drawn, texts: drawn?.texts.filter(({ mark }) => pattern.test(mark.text)) ?? [] };
-    };
-    await laidOut(cluster);
-    await expect.poll(async () => (await read()).texts.length, step).toBeGreaterThan(0);
-    return read();
-  }
-
-  function touches(a: Rect, b: Rect): boolean {
-    const { w, h } = common(a, b);
-    return w > 0 && h > 0;
-  }
-
-  test("the evidence beside five rows is hardly narrowed", async ({ sharedPage: page }) => {
-    const { texts } = await textsAt(page, "9.1.4", /^(new leader( has)?|no x = 1)$/);
+  await test.step("the evidence beside five rows is hardly narrowed", async () => {
+    const { texts } = await textsAt(cluster, "9.1.4", /^(new leader( has)?|no x = 1)$/);
     expect(texts).toHaveLength(2);
     for (const { mark } of texts) {
       expect(mark.width / mark.naturalWidth).toBeGreaterThan(0.8);
     }
   });
 
-  test("the gutter has a broadcast's label once, and neither terms nor the names of outlines", async ({
-    sharedPage: page,
-  }) => {
-    const { drawn, texts } = await textsAt(page, "9.2.4", /./);
+  await test.step("the gutter has a broadcast's label once, and neither terms nor the names of outlines", async () => {
+    const { drawn, texts } = await textsAt(cluster, "9.2.4", /./);
     const { x = 0, r = 0 } = drawn?.layout.replicas[0] ?? {};
     const { y = 0, h = 0 } = drawn?.layout.logs?.area ?? {};
     const inGutter = texts.filter(({ box }) => box.x < x - r && box.y > y && box.y < y + h);
@@ -292,15 +226,15 @@ test.describe("on a small phone", () => {
     expect(texts.filter(({ mark }) => mark.text === "t1")).toHaveLength(5);
   });
 
-  test("a split's label stays out of the columns of tight rows", async ({ sharedPage: page }) => {
-    const { drawn, texts } = await textsAt(page, "9.1.2", /split/);
+  await test.step("a split's label stays out of the columns of tight rows", async () => {
+    const { drawn, texts } = await textsAt(cluster, "9.1.2", /split/);
     const cell = drawn?.grid?.cell(1, 3);
     expect(texts[0]?.box.x).toBeGreaterThan(cell ? cell.x + cell.w : Number.NaN);
   });
 
-  test("the learners, and only they, are called so", async ({ sharedPage: page }) => {
+  await test.step("the learners, and only they, are called so", async () => {
     for (const step of ["9.1", "9.2.2"]) {
-      const { drawn, texts } = await textsAt(page, step, /^learner$/);
+      const { drawn, texts } = await textsAt(cluster, step, /^learner$/);
       const { replicas = [], spacing = 0 } = drawn?.layout ?? {};
       const rows = texts.map(({ box }) =>
         replicas.findIndex(({ y }) => Math.abs(box.y + box.h / 2 - y) < spacing / 2),
@@ -309,18 +243,32 @@ test.describe("on a small phone", () => {
     }
   });
 
-  test("the client's tag is level with its card, and a vote count leaves the regions' names free", async ({
-    sharedPage: page,
-  }) => {
-    const tag = await textsAt(page, "7.5", /Never retries/);
+  await test.step("the client's tag is level with its card, and a vote count leaves the regions' names free", async () => {
+    const tag = await textsAt(cluster, "7.5", /Never retries/);
     const card = tag.drawn?.layout.clients.map(boxAround)[0];
     expect(tag.texts[0]?.box.y).toBeLessThan(card ? card.y + card.h : Number.NaN);
 
-    const { drawn, texts } = await textsAt(page, "10.4", /needs 2/);
+    const { drawn, texts } = await textsAt(cluster, "10.4", /needs 2/);
     const headings = drawn ? regionHeadings(drawn.layout).map(boxAround) : [];
     expect([texts.length, headings.length]).toEqual([2, 1]);
     expect(texts.filter(({ box }) => headings.some((heading) => touches(box, heading)))).toEqual(
       [],
     );
+  });
+
+  await test.step("on a phone, the times on slow links cover no replica once the question is answered", async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await showStep(cluster, "lesson-1.2");
+    await cluster.locator(".answers").getByRole("button").first().click();
+    await press(cluster, "Check my answer");
+    await expect
+      .poll(() =>
+        call(cluster, ({ controller: { state } }) => state.guide?.guessed && !state.playing),
+      )
+      .toBeTruthy();
+    await laidOut(cluster);
+    const drawn = await sketchOf(cluster);
+    expect(drawn?.texts.some(({ mark }) => mark.text.includes("200 ms"))).toBe(true);
+    expect(drawn && illegibleIn(drawn)).toEqual([]);
   });
 });

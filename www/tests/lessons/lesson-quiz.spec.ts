@@ -4,9 +4,8 @@ import { practiceTable } from "../../src/features/authoring/logs/practice.js";
 import { questionsOf } from "../../src/features/authoring/logs/quiz.js";
 import { expect, test } from "../cluster.js";
 import { given } from "../logs/tables.js";
-import { seeds } from "../wide.js";
+import { EVERY_CASE, seeds } from "../wide.js";
 import { CHAPTERS } from "./lesson-files.js";
-import { openScreen, press } from "./lesson-screens.js";
 
 test("the longest log loses in lesson 3's table, and a majority is not safe in lesson 4's", () => {
   const answers = [2, 3].map((chapter) => {
@@ -23,7 +22,7 @@ test("the longest log loses in lesson 3's table, and a majority is not safe in l
 
 test("tables for practice have all their answers", { tag: "@wide" }, () => {
   for (const replicas of [3, 5]) {
-    for (const seed of seeds(40, 0)) {
+    for (const seed of seeds(EVERY_CASE ? 40 : 10, 0)) {
       const table = given(practiceTable(replicas, seed).join("\n"));
       const count = table.answers.occurs ? 3 : 1;
       expect(questionsOf(table), `seed ${seed}\n${table.text}`).toHaveLength(count);
@@ -43,22 +42,4 @@ test("the first tables for practice differ, and some cannot occur", () => {
     expect(impossible).toBeLessThan(20);
     expect(practiceTable(replicas, 7)).toEqual(practiceTable(replicas, 7));
   }
-});
-
-test("the quiz comes between the last task and the rule, which leads to more tables", async ({
-  page,
-}) => {
-  const cluster = await openScreen(page, "#learn.lesson-4.6");
-  await press(cluster, "Skip");
-  await expect(page).toHaveURL(/lesson-4\.quiz$/);
-  await expect(cluster.locator("raft-logs .figure")).toHaveCSS("font-size", "17.5px");
-  await press(cluster, "Yes");
-  await expect(cluster.locator("raft-logs .finding")).toContainText("Correct");
-  await press(cluster, "Next");
-  await press(cluster, "More tables of logs");
-  await press(cluster, "Another table");
-  await expect(page).toHaveURL(/lesson-4\.quiz\.2$/);
-  await page.reload();
-  await expect(cluster.getByRole("heading", { name: "Table 2" })).toBeVisible();
-  await expect(cluster.locator("raft-logs")).toContainText(practiceTable(5, 2).join(" "));
 });

@@ -1,18 +1,13 @@
-/** Solves tasks of the later lessons with the page's own controls, at the moments at which the page pauses. */
+/** Solves a task of each kind with the page's own controls, at the moments at which the page pauses. */
 
 import type { Locator } from "@playwright/test";
-import { clickOnStage, expect, test } from "../cluster.js";
-import { textsIn } from "../rendered.js";
-import { put, withLearner } from "./learner.js";
-import { hurry, openScreen, press } from "./lesson-screens.js";
+import { expect, test } from "../cluster.js";
+import { CHAPTERS, decision, findTask, TASKS } from "./lesson-files.js";
+import { choose, hurry, openScreen, press } from "./lesson-screens.js";
 
 const guideOf = (cluster: Locator) => cluster.locator("raft-guide");
+const verdict = (cluster: Locator) => cluster.locator("raft-guide .answer");
 const paused = (cluster: Locator) => expect(guideOf(cluster)).toContainText("Paused.");
-
-async function actOn(cluster: Locator, replica: number, action: string | RegExp): Promise<void> {
-  await clickOnStage(cluster, replica);
-  await cluster.locator("raft-guide-bar").getByRole("button", { name: action }).click();
-}
 
 test("a lost reply gets one request into the log twice", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-7.2");
@@ -25,37 +20,52 @@ test("a lost reply gets one request into the log twice", { tag: "@journey" }, as
   await expect(guideOf(cluster)).toContainText("the replicas applied it only once");
 });
 
-test("a snapshot without sessions shows its harm before the rule is asked for", async ({
+test("a guess is answered by the run, and a lesson's last task completes the lesson", {
+  tag: "@journey",
+}, async ({ page }) => {
+  const last = TASKS.filter(({ place, task }) => {
+    return task.guess && place.part + 1 === CHAPTERS[place.chapter]?.order?.at(-1);
+  })[0];
+  const { address, task, place } = last ?? findTask(() => false);
+  const cluster = await openScreen(page, address);
+  await expect(cluster.getByText("Solving this task completes the lesson.")).toBeVisible();
+  await expect(cluster.getByRole("button", { name: "Check my answer" })).toBeDisabled();
+  await choose(cluster, task.guess, false);
+  await press(cluster, "Check my answer");
+  await expect(verdict(cluster)).toContainText("Not quite.");
+  await expect(verdict(cluster)).toContainText(String(task.happened));
+  await expect(cluster.locator('[data-mark="✗"]')).toHaveCount(1);
+  await expect(cluster.locator('[data-mark="✓"]').first()).toBeVisible();
+
+  await press(cluster, "Next");
+  await press(cluster, "Try the last task");
+  await choose(cluster, task.guess, true);
+  await press(cluster, "Check my answer");
+  await expect(verdict(cluster)).toContainText("Correct.");
+  await press(cluster, "Next");
+  await expect(
+    cluster.getByRole("heading", { name: `Lesson ${place.chapter + 1} is done` }),
+  ).toBeVisible();
+});
+
+test("the arrow keys slow the clock until the read is stale", { tag: "@journey" }, async ({
+  page,
+}) => {
+  const trial = (await openScreen(page, "#learn.lesson-8.9")).locator("raft-clock-trial");
+  await expect(trial.getByRole("status")).toContainText("The margin holds");
+  await trial.getByRole("slider").press("End");
+  await trial.getByRole("slider").press("ArrowLeft");
+  await expect(trial.getByRole("slider")).toHaveAccessibleName("R1’s clock runs 55% slow");
+  await expect(trial.getByRole("status")).toContainText("stale read");
+});
+
+test("a wrong yes shows its harm to a screen reader, and “Undo” takes it back", async ({
   sharedPage: page,
 }) => {
-  const cluster = await openScreen(page, "#learn.lesson-10.6");
-  await expect(guideOf(cluster)).toContainText("Select a replica");
-  await actOn(cluster, 1, /snapshot/);
-  await paused(cluster);
-  await actOn(cluster, 3, "Restart");
-  await expect(guideOf(cluster)).toContainText("R3 would apply it again");
-  await press(cluster, "A snapshot holds the clients’ sessions.");
-  await press(cluster, "Check my answer");
-  await expect(guideOf(cluster)).toContainText("including the sessions");
+  const cluster = await openScreen(page, decision(2, 2));
+  const harm = cluster.locator("raft-stage .harm");
+  await press(cluster, "Vote for R2");
+  await expect(harm).toContainText("Two leaders. R2: leader of term 1; R1: leader of term 1");
+  await press(cluster, "Undo");
+  await expect(harm).toHaveText("");
 });
-
-test("two candidates among three replicas get a verdict", async ({ sharedPage: page }) => {
-  const cluster = await openScreen(page, "#learn.lesson-2.5");
-  await actOn(cluster, 1, "Time out");
-  await actOn(cluster, 2, "Time out");
-  await press(cluster, "Continue");
-  await expect(cluster.locator(".not")).toContainText(
-    "R1 won an election. A replica still had its vote to give",
-  );
-});
-
-test(
-  "a put that is too slow is told its time and the goal",
-  withLearner((learner) => {
-    learner.open("lesson-10.5.2");
-    learner.play(put("1"));
-    expect(textsIn(learner.column, ".not")[0]).toMatch(
-      /“x = 1 saved” after 48\d\sms\. The goal is 80\sms\./,
-    );
-  }),
-);

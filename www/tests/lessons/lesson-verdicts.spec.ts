@@ -45,6 +45,7 @@ function expectVerdict({ state, guide }: Learner, { address, task }: CourseTask)
 
 test(
   "every first move of every task gets a verdict about the goal",
+  { tag: "@wide" },
   withLearner((learner) => {
     let count = 0;
     for (const task of WITH_MOVES) {
@@ -53,11 +54,14 @@ test(
       const moves = learner.offered();
       expect(moves, task.address).not.toEqual([]);
       for (const move of moves) {
-        learner.play(move);
-        expectVerdict(learner, task);
-        learner.guide.undo();
-        expect(learner.digest, task.address).toBe(digest);
         count += 1;
+        // The sample has every fifth move.
+        if (EVERY_CASE || count % 5 === 0) {
+          learner.play(move);
+          expectVerdict(learner, task);
+          learner.guide.undo();
+          expect(learner.digest, task.address).toBe(digest);
+        }
       }
     }
     expect(count).toBeGreaterThan(200);

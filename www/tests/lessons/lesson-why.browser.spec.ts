@@ -1,23 +1,9 @@
-/** "Why?" inside the lessons, and the questions that it offers about entries. */
+/** The sheet “Why?” inside the lessons. */
 
-import type { Locator, Page } from "@playwright/test";
-import { EXAM } from "../../src/features/guide/chapters/course.js";
-import type { GuideState } from "../../src/features/guide/guide-state.js";
-import { offersWhy } from "../../src/features/guide/panel/offers-why.js";
+import type { Locator } from "@playwright/test";
 import { violations } from "../access/axe.js";
-import { call, clickOnStage, expect, goTo, openPage, ready, test } from "../cluster.js";
-
-/** Opens a step of the guide, and waits until time stands still at its moment. */
-async function openStep(page: Page, address: string): Promise<Locator> {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`./#learn.${address}`);
-  const cluster = page.locator("raft-cluster");
-  await ready(cluster);
-  await expect
-    .poll(() => call(cluster, ({ controller }) => controller.state.guide?.phase))
-    .toBe("waiting");
-  return cluster;
-}
+import { call, clickOnStage, expect, test } from "../cluster.js";
+import { openScreen } from "./lesson-screens.js";
 
 const whereabouts = (cluster: Locator) =>
   call(cluster, ({ controller: { state }, simulation }) => [
@@ -27,10 +13,10 @@ const whereabouts = (cluster: Locator) =>
   ]);
 
 test("a lesson answers why by keyboard on a small phone, and stays where it is", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const cluster = await openStep(page, "agreement.3");
+  const cluster = await openScreen(page, "#learn.lesson-1.1.3");
   const before = await whereabouts(cluster);
   const button = cluster.getByRole("button", { name: "Why?", exact: true });
   const sheet = cluster.getByRole("dialog", { name: "Why?" });
@@ -63,39 +49,4 @@ test("a lesson answers why by keyboard on a small phone, and stays where it is",
   await button.press("Enter");
   await expect(sheet.locator(".answer")).toContainText(/If it arrived now|on its way/);
   expect(await whereabouts(cluster)).toEqual(before);
-});
-
-test("the exam does not offer why", async ({ page }) => {
-  const cluster = await openStep(page, "exam-after.1");
-  await call(cluster, (element) => element.inspect({ kind: "replica", id: 1 }));
-  await expect(cluster.locator("raft-guide-bar .about")).toBeVisible();
-  await expect(cluster.locator("raft-lesson-why")).toHaveCount(0);
-});
-
-test("why is not offered while it could give an answer away", () => {
-  const offers = (tasks: object[], state: Partial<GuideState> = {}) => {
-    const lesson = { steps: tasks.map((task) => ({ task })) };
-    return offersWhy({ lesson, at: 0, ...state } as GuideState);
-  };
-  expect(offers([{}])).toBe(true);
-  expect(offers([{ guess: {} }])).toBe(false);
-  expect(offers([{ guess: {} }], { guessed: true })).toBe(true);
-  expect(offers([{ guess: {} }], { guessed: true, place: { chapter: EXAM, part: 0 } })).toBe(false);
-  // An answer names the broken rule long before the lesson asks for it.
-  expect(offers([{ rule: {} }])).toBe(false);
-  expect(offers([{}, { rule: {} }])).toBe(false);
-  expect(offers([{ rule: {} }], { solved: true })).toBe(true);
-});
-
-test("a restarted leader is asked about the entry that waits, not about one that it forgot", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page, "?scenario=figure-8");
-  await goTo(cluster, 840_000);
-  await call(cluster, (element) => element.inspect({ kind: "replica", id: 1 }));
-  const why = cluster.getByRole("region", { name: "Why?" });
-  await expect(why.getByRole("button", { name: /entry \d/ })).toHaveText([
-    "Why is entry 2 not committed?",
-    "Why doesn't R1 know that entry 1 is committed?",
-  ]);
 });

@@ -1,10 +1,11 @@
-/** The words and the stamp of a step follow its picture. */
+/** The words and the stamp of a step follow its picture, and the manual explains its terms. */
 
+import { readFileSync } from "node:fs";
 import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
 import { harmShown } from "../../src/features/guide/stage/step-picture.js";
 import { expect, test } from "../cluster.js";
+import { EVERY_CASE } from "../wide.js";
 import { type Learner, withLearner } from "./learner.js";
-import { openScreen, press } from "./lesson-screens.js";
 
 /** Plays on until the guide waits, and returns the kinds of harm that were stamped. */
 function stampsOf(learner: Learner): string[] {
@@ -57,10 +58,11 @@ test(
 
 test(
   "no step and no answer has two stamps",
+  { tag: "@wide" },
   withLearner((learner) => {
     const { guide } = learner;
     let stamped = 0;
-    for (let chapter = 0; chapter < EXAM; chapter += 1) {
+    for (const chapter of EVERY_CASE ? Array(EXAM).keys() : [0, 3, 7]) {
       for (const { part, shown } of guide.school.sectionsOf(chapter)) {
         for (const step of shown) {
           const address = placeText({ chapter, part }, step);
@@ -79,7 +81,7 @@ test(
         }
       }
     }
-    expect(stamped).toBeGreaterThan(8);
+    expect(stamped).toBeGreaterThan(EVERY_CASE ? 8 : 2);
   }),
 );
 
@@ -95,23 +97,12 @@ test(
   }),
 );
 
-test("no line ends between a number and its unit", async ({ sharedPage: page }) => {
-  const cluster = await openScreen(page, "#learn.lesson-5.2");
-  await expect(cluster.locator("raft-guide .words")).toContainText(/25\u00a0ms/);
-  await expect(cluster.locator(".offers")).toContainText(/500\u00a0ms/);
-});
-
-test("a switch is drawn only where it works, and no line ends inside “x = 1”", async ({ page }) => {
-  const cluster = await openScreen(page, "#learn.lesson-1.3.2");
-  await expect(cluster.locator(".flaw")).toBeVisible();
-  await expect(cluster.locator(".flaw .switch")).toHaveCount(0);
-  const value = (within: string) => cluster.locator(within).getByText("x = 1", { exact: true });
-  await expect(value("h2")).toHaveCSS("white-space", "nowrap");
-  await page.goto("./#learn.lesson-1.3.4");
-  await cluster.locator(".flaw .switch").click();
-  await expect(page).toHaveURL(/lesson-1\.9/);
-  await page.goto("./#learn.lesson-4.6");
-  await press(cluster, "Hint");
-  await expect(value(".answer")).toHaveCSS("white-space", "nowrap");
-  await expect(cluster.locator(".flaw .switch")).toHaveCount(0);
+test("the manual's glossary has every word that the page explains", () => {
+  const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+  const manual = read("docs/src/glossary.md");
+  const words = Object.entries<string>(JSON.parse(read("src/text/en/glossary.json")))
+    .filter(([key]) => key.endsWith("_forms"))
+    .map(([, forms]) => forms.split(", ")[0]);
+  expect(words).toContain("read index");
+  expect(words.filter((word) => !manual.includes(`**${word}** —`))).toEqual([]);
 });

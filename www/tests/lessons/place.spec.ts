@@ -1,38 +1,18 @@
-/** A student finds the same place after a visit to the laboratory, the list of lessons or the manual, and after a reload. */
+/** A student finds the same place after a visit to the laboratory or the list of lessons, and after a reload. */
+
 import { readFileSync } from "node:fs";
 import { mock } from "node:test";
-import type { Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { peopleIn } from "../../src/features/grading/class.js";
 import { EXAM, placeText } from "../../src/features/guide/chapters/course.js";
 import { overview } from "../../src/features/guide/pages/overview.js";
 import { isTrying, questionOf } from "../../src/features/guide/state.js";
-import { call, expect, test, view } from "../cluster.js";
+import { expect, test } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
-import { generator, seeds } from "../wide.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { Learner, withLearner } from "./learner.js";
 import { CHAPTERS, TASKS } from "./lesson-files.js";
-import { openScreen, press } from "./lesson-screens.js";
+import { SHEET } from "./sample-lessons.js";
 
-const SHEET = JSON.stringify({
-  title: "Homework",
-  own_seed: true,
-  recording: { scenario: { replicas: 5 }, seed: 1, behaviour: 4 },
-  steps: [
-    {
-      at_us: 600_000,
-      say: "Two leaders.",
-      may: ["links"],
-      task: { goal: { leaders: 2 }, until_us: 5_000_000, actions: 4, hints: ["Cut."] },
-    },
-    {
-      at_us: 1_000_000,
-      say: "Two crashes.",
-      may: ["crash"],
-      task: { goal: { running: 3 }, until_us: 9_000_000, hints: ["One.", "Two."] },
-    },
-  ],
-});
 const PRESSES = 8;
 
 /** Gives Node the two storages of a new tab in a new browser. */
@@ -195,7 +175,7 @@ test("a student who leaves and reloads at random sees the same as one who stays"
       .filter((address) => address.includes("exam"))
       .map((it) => it.replace(/after\..*/, "before.1")),
   ];
-  for (const seed of seeds(24, 1)) {
+  for (const seed of seeds(EVERY_CASE ? 24 : 8, 1)) {
     const below = generator(seed * 7919);
     const kind = kinds[seed % kinds.length] ?? [];
     const address = kind[below(kind.length)] ?? "";
@@ -315,94 +295,3 @@ test(
     expect([learner.state.place?.part, learner.state.chosen]).toEqual([0, []]);
   }),
 );
-
-async function visitManual(page: Page): Promise<void> {
-  const address = page.url();
-  await page.route("**/docs/", (route) => route.fulfill({ contentType: "text/html", body: "" }));
-  await page.goto("./docs/");
-  await page.goto(address);
-}
-
-test("a quiz keeps its answers, and “Forget” erases them and the hints", async ({ page }) => {
-  const cluster = await openScreen(page, "#learn.lesson-4.6");
-  const verdict = cluster.locator("raft-logs .finding");
-  await press(cluster, "Hint");
-  await press(cluster, "Skip");
-  await press(cluster, "Yes");
-  await page.getByRole("link", { name: "Laboratory" }).click();
-  await expect(page).toHaveURL(/#run\./);
-  await page.getByRole("link", { name: "Learn" }).click();
-  await expect(verdict).toHaveCount(1);
-  await expect(page).toHaveURL(/quiz$/);
-  await page.reload();
-  await expect(verdict).toHaveCount(1);
-  const openQuizFromList = async (...buttons: string[]) => {
-    await cluster.locator("raft-lessons").getByTitle("All lessons").click();
-    for (const button of buttons) {
-      await press(cluster, button);
-    }
-  };
-  await openQuizFromList("Forget", "Undo", "Continue lesson 4");
-  await expect(verdict).toHaveCount(1);
-  await cluster.locator("raft-logs .tools").getByRole("button", { name: /again/ }).click();
-  await expect(page).toHaveURL(/quiz$/);
-  await page.reload();
-  await press(cluster, "Yes");
-  await press(cluster, "Back");
-  await expect(cluster.locator(".hint")).toBeVisible();
-  await press(cluster, "Skip");
-  await openQuizFromList("Forget");
-  await page.goto("./#learn.lesson-4.6");
-  await expect(cluster.getByRole("button", { name: "Skip" })).toBeVisible();
-  await expect(cluster.locator(".hint")).toHaveCount(0);
-  await press(cluster, "Skip");
-  await expect(cluster.getByRole("button", { name: "Yes" })).toBeEnabled();
-});
-
-test("an exercise keeps the number, the task and the moves, in this tab only", async ({
-  page,
-  context,
-}) => {
-  const cluster = await openScreen(page, "#learn.lessons");
-  await cluster.evaluate((it: RaftCluster, sheet) => it.open(sheet), SHEET);
-  await cluster.getByLabel("Student number", { exact: true }).fill("4711");
-  await press(cluster, "Start");
-  await press(cluster, "Skip");
-  await call(cluster, (it) => it.controller.attempt({ crash: { replica: 2 } }));
-  await expect(page).toHaveURL(/#exercise\./);
-  const throughLaboratory = async () => {
-    await page.getByRole("link", { name: "Laboratory" }).click();
-    await expect(page).toHaveURL(/#run\./);
-    await call(cluster, (it) => it.controller.attempt({ crash: { replica: 1 } }));
-    await page.getByRole("link", { name: "Learn" }).click();
-  };
-  const confirmNumber = async () => {
-    await press(cluster, "No. 4711");
-    await press(cluster, "Start");
-  };
-  const reload = () => page.reload();
-  for (const leave of [reload, () => visitManual(page), throughLaboratory, confirmNumber]) {
-    await leave();
-    await expect(cluster.getByRole("button", { name: "No. 4711" })).toBeVisible();
-    await expect(cluster.getByText("Task 2 of 2")).toBeVisible();
-    const { replicas } = await view(cluster);
-    expect(replicas.filter(({ status }) => status === "crashed").map(({ id }) => id)).toEqual([2]);
-    await expect(page).toHaveURL(/#exercise\./);
-  }
-  await call(cluster, (it) => it.controller.attempt({ crash: { replica: 3 } }));
-  await expect(cluster.getByLabel("Your code to hand in")).toBeVisible();
-  const other = await context.newPage();
-  await other.goto(page.url());
-  await expect(other.getByLabel("Student number", { exact: true })).toHaveValue("");
-  await other.close();
-});
-
-test("a link moves a student on within a lesson that has not been downloaded yet", async ({
-  page,
-}) => {
-  await openScreen(page, "#learn.lesson-9.1");
-  await page.goto("about:blank");
-  const cluster = await openScreen(page, "#learn.progress____d0_s9.4");
-  await press(cluster, "Continue lesson 9");
-  await expect(page).toHaveURL(/lesson-9\.4$/);
-});

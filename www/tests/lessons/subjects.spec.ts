@@ -1,4 +1,4 @@
-/** The pictures of membership, leases, reads and snapshots. All but the last test run in Node. */
+/** The pictures of membership, leases, reads and snapshots. */
 import { type Lesson, Simulation } from "../../pkg/raftarium.js";
 import { SLOWNESS, tryClock } from "../../src/features/guide/clock-trial/trial.js";
 import { filterOf } from "../../src/features/guide/stage/filter.js";
@@ -22,7 +22,6 @@ import {
   THEME,
 } from "../geometry/pictures.js";
 import { CHAPTERS } from "./lesson-files.js";
-import { openScreen } from "./lesson-screens.js";
 
 const ROWS = { ...ARRANGEMENTS.rows, style: LESSON_STYLE };
 const DESKTOP = { width: 870, height: 740 };
@@ -281,15 +280,4 @@ test("before terms are taught, a new leader keeps the colour, and slow entries s
   const writing = MOMENTS["a write on its way"](5);
   expect(lessonScene(writing, { about: ["client"] }).messages).toHaveLength(4);
   writing.free();
-});
-
-test("the arrow keys slow the clock until the read is stale", { tag: "@journey" }, async ({
-  page,
-}) => {
-  const trial = (await openScreen(page, "#learn.lesson-8.9")).locator("raft-clock-trial");
-  await expect(trial.getByRole("status")).toContainText("The margin holds");
-  await trial.getByRole("slider").press("End");
-  await trial.getByRole("slider").press("ArrowLeft");
-  await expect(trial.getByRole("slider")).toHaveAccessibleName("R1’s clock runs 55% slow");
-  await expect(trial.getByRole("status")).toContainText("stale read");
 });
