@@ -65,7 +65,8 @@ test(
   { tag: "@wide" },
   ({ lab }) =>
     inLanguage(PSEUDO, () => {
-      const texts = lab.controller.state.shipped.flatMap(({ name }) => {
+      const scenarios = lab.controller.state.shipped.filter((_, at) => EVERY_CASE || at % 3 === 0);
+      const texts = scenarios.flatMap(({ name }) => {
         lab.open(name);
         const { actions } = lab.controller.session.world().scenario;
         lab.goTo(Math.min(3e6, (actions.at(-1)?.at_us ?? 0) + 400_000));
@@ -77,7 +78,7 @@ test(
           ...happenings(lab),
         ];
       });
-      expect(new Set(texts).size).toBeGreaterThan(2000);
+      expect(new Set(texts).size).toBeGreaterThan(EVERY_CASE ? 2000 : 600);
       // A flaw's name is what an address or a file calls it, and a value of the store is data.
       const flaws = lab.controller.state.shipped.flatMap(({ flaw }) => flaw ?? []);
       const data = new RegExp([...flaws, "x = [a-z]+"].join("|"), "g");

@@ -5,8 +5,6 @@ import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import { call, expect, ready, test } from "../cluster.js";
 import { servePseudo } from "../languages.js";
 
-test.use({ freshContext: true, locale: "zh-CN" });
-
 /** Serves the pseudo-language, and collects the names of the parts that the page asks for. */
 async function watchDownloads(page: Page): Promise<string[]> {
   const parts: string[] = [];
@@ -17,42 +15,55 @@ async function watchDownloads(page: Page): Promise<string[]> {
   return parts;
 }
 
-test("the address, the last choice and the browser choose the language, without the main script", async ({
-  page,
-}) => {
-  const downloads = await watchDownloads(page);
-  await page.route(/\/index-[^/]*\.js$|\.wasm$/, (route) =>
-    route.fulfill({ contentType: "text/javascript" }),
-  );
-  const [root, note] = [page.locator("html"), page.locator(".translation-note")];
-  await page.goto("./#learn");
-  await expect(root).toHaveAttribute("lang", "zh-Hans");
-  await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
-  await note.getByRole("button").press("Enter");
-  for (const key of ["Enter", "Tab", "ArrowUp"]) {
-    await page.keyboard.press(key);
-  }
-  await expect(page.locator(".first-words")).not.toContainText("⟦");
+test.describe("in a Chinese browser", () => {
+  test.use({ freshContext: true, locale: "zh-CN" });
 
-  downloads.length = 0;
-  await page.reload();
-  await expect(root).toHaveAttribute("lang", "en");
-  expect(downloads).toEqual([]);
+  test("the address, the last choice and the browser choose the language, without the main script", async ({
+    page,
+  }) => {
+    const downloads = await watchDownloads(page);
+    await page.route(/\/index-[^/]*\.js$|\.wasm$/, (route) =>
+      route.fulfill({ contentType: "text/javascript" }),
+    );
+    const [root, note] = [page.locator("html"), page.locator(".translation-note")];
+    await page.goto("./#learn");
+    await expect(root).toHaveAttribute("lang", "zh-Hans");
+    await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
+    await note.getByRole("button").press("Enter");
+    for (const key of ["Enter", "Tab", "ArrowUp"]) {
+      await page.keyboard.press(key);
+    }
+    await expect(page.locator(".first-words")).not.toContainText("⟦");
 
-  await page.goto("./?lang=zh-SG#learn");
-  await expect(page.getByRole("link", { name: pseudoSentence(words.learn) })).toBeVisible();
-  await expect(note).toBeHidden();
+    downloads.length = 0;
+    await page.reload();
+    await expect(root).toHaveAttribute("lang", "en");
+    expect(downloads).toEqual([]);
 
-  await page.addInitScript(() => {
-    localStorage.clear();
-    Object.defineProperty(navigator, "languages", { value: ["tlh", "en-US", "zh"] });
+    await page.goto("./?lang=zh-SG#learn");
+    await expect(page.getByRole("link", { name: pseudoSentence(words.learn) })).toBeVisible();
+    await expect(note).toBeHidden();
+
+    await page.addInitScript(() => {
+      localStorage.clear();
+      Object.defineProperty(navigator, "languages", { value: ["tlh", "en-US", "zh"] });
+    });
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.goto("./?lang=!#learn");
+    await expect(root).toHaveAttribute("lang", "en");
+    await page.locator("header summary").click();
+    await expect(page.locator(".language")).toBeInViewport({ ratio: 1 });
+    expect(await root.evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
   });
-  await page.setViewportSize({ width: 360, height: 640 });
-  await page.goto("./?lang=!#learn");
-  await expect(root).toHaveAttribute("lang", "en");
-  await page.locator("header summary").click();
-  await expect(page.locator(".language")).toBeInViewport({ ratio: 1 });
-  expect(await root.evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+
+  test("a failed download leaves the site in English", async ({ page, complaints }) => {
+    await page.route(/zh-Hans/, (route) => route.abort());
+    await page.goto("./#laboratory");
+    await ready(page.locator("raft-cluster"));
+    await expect(page.locator("html")).toHaveAttribute("lang", "en");
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    expect(complaints.splice(0).filter((text) => text.startsWith("threw"))).toEqual([]);
+  });
 });
 
 test("the switch keeps the lesson, the run and the text, and leaves no old sentence", async ({
@@ -110,15 +121,6 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
   await keeps(() => editor.locator("textarea").first().inputValue());
 });
 
-test("a failed download leaves the site in English", async ({ page, complaints }) => {
-  await page.route(/zh-Hans/, (route) => route.abort());
-  await page.goto("./#laboratory");
-  await ready(page.locator("raft-cluster"));
-  await expect(page.locator("html")).toHaveAttribute("lang", "en");
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
-  expect(complaints.splice(0).filter((text) => text.startsWith("threw"))).toEqual([]);
-});
-
 test("each figure of a page has its own language, and a table downloads only its part", async ({
   page,
 }) => {
@@ -162,14 +164,21 @@ test("each figure of a page has its own language, and a table downloads only its
   await expect(following.getByText("⟦")).toHaveText([]);
 });
 
-test("a frame's host sets and reads its language", async ({ page, baseURL }) => {
+test("a frame warns of an unknown language, and its host sets and reads the language", async ({
+  page,
+  baseURL,
+}) => {
+  const messages: string[] = [];
+  page.on("console", (message) => messages.push(message.text()));
   await servePseudo(page);
   const body = `<link rel="icon" href="data:,"><iframe width="800" height="600"
-    src="player.html?paused&origin=${new URL(baseURL ?? "").origin}"></iframe>`;
+    src="player.html?paused&lang=xx&origin=${new URL(baseURL ?? "").origin}"></iframe>`;
   await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("host.html");
   const cluster = page.frameLocator("iframe").locator("raft-cluster");
   await ready(cluster);
+  await expect.poll(() => messages.join()).toContain('lang="xx" is not valid. Allowed: en, ');
+  await expect(cluster).not.toContainText("⟦");
   const ask = (message: object) =>
     page.evaluate(
       (message) =>
@@ -182,11 +191,4 @@ test("a frame's host sets and reads its language", async ({ page, baseURL }) => 
   await ask({ set: { lang: "zh" } });
   expect(await ask({ read: "lang" })).toBe("zh-Hans");
   await expect(cluster).toContainText("⟦");
-});
-
-test("a frame warns of an unknown language", async ({ page }) => {
-  const messages: string[] = [];
-  page.on("console", (message) => messages.push(message.text()));
-  await page.goto("player.html?lang=xx&logs=a:1");
-  await expect.poll(() => messages.join()).toContain('lang="xx" is not valid. Allowed: en, ');
 });

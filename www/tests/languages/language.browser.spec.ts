@@ -3,7 +3,6 @@
  * `tests/languages/laboratory.spec.ts` covers more sentences, without a browser.
  */
 import type { Locator, Page } from "@playwright/test";
-import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { SYSTEMS } from "../../src/base/text/snippets.js";
 import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
@@ -72,15 +71,7 @@ async function check(part: Locator): Promise<void> {
     .toEqual([]);
 }
 
-test("English is found in a placeholder, and names are left alone", () => {
-  const filled = (value: string) => pseudoSentence("It is {role}.").replace("{role}", value);
-  expect(strayEnglish(filled("leader"))).toHaveLength(1);
-  expect(strayEnglish(filled(`${pseudoSentence("leader")} R1, nextIndex, x = 1, 5 ms`))).toEqual(
-    [],
-  );
-});
-
-test("the lessons can be translated", async ({ page }) => {
+test("the lessons and the editor can be translated", async ({ page }) => {
   // The first picture stays until the core arrives.
   await page.route(
     "**/*.wasm",
@@ -110,6 +101,15 @@ test("the lessons can be translated", async ({ page }) => {
   await visit("exam", "raft-lessons button");
   await visit("exam-after.1", "raft-guide button");
   await visit("rules", "raft-lessons button");
+
+  await test.step("the editor explains a damaged link, and offers its examples, in translation", async () => {
+    await page.evaluate(() => location.assign("#story.1.AAAA"));
+    await check(page.locator("raft-editor-page [role=alert]"));
+    await page.locator("#choices").selectOption(example("one-command"));
+    for (const field of ["#text", "#wrapped"]) {
+      await expect(page.locator(field)).toHaveValue(/^> ⟦/m);
+    }
+  });
 });
 
 test("the laboratory can be translated", async ({ page }) => {
@@ -220,15 +220,4 @@ test("a table and a story can be translated", async ({ page }) => {
   const file = await page.locator("raft-story").evaluate((story: RaftStory) => story.svg());
   expect(file).toMatch(/^<svg [^>]*xml:lang="zh-Hans".*⟦/s);
   expect(strayEnglish(file.replaceAll(/<[^>]*>|&\w+;/g, "\n"))).toEqual([]);
-});
-
-test("the editor explains a damaged link, and offers its examples, in translation", async ({
-  page,
-}) => {
-  await page.goto("?lang=zh-Hans#story.1.AAAA");
-  await check(page.locator("raft-editor-page [role=alert]"));
-  await page.locator("#choices").selectOption(example("one-command"));
-  for (const field of ["#text", "#wrapped"]) {
-    await expect(page.locator(field)).toHaveValue(/^> ⟦/m);
-  }
 });

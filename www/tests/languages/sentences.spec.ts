@@ -1,10 +1,12 @@
 /** Tests how sentences are made in another language. It needs no browser. */
+
 import { expect, test } from "@playwright/test";
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import harm from "../../../src/text/en/harm.json" with { type: "json" };
+import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import { Language } from "../../src/base/text/language.js";
 import { counted, joined, recorded, say, translated, worded } from "../../src/base/text/say.js";
-import { inLanguage } from "../languages.js";
+import { inLanguage, strayEnglish } from "../languages.js";
 
 const partial = new Language("zh-Hans").add({
   sentences: {
@@ -47,4 +49,12 @@ test("the core's keys and arguments become a sentence in each language", async (
 test("a recorded text is translated into a language that is chosen later", async () => {
   const english = recorded(() => counted(counts.entries, 7));
   expect(await inLanguage(partial, () => translated(english))).toBe("7 个条目");
+});
+
+test("English is found in a placeholder, and names are left alone", () => {
+  const filled = (value: string) => pseudoSentence("It is {role}.").replace("{role}", value);
+  expect(strayEnglish(filled("leader"))).toHaveLength(1);
+  expect(strayEnglish(filled(`${pseudoSentence("leader")} R1, nextIndex, x = 1, 5 ms`))).toEqual(
+    [],
+  );
 });
