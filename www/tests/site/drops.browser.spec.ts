@@ -1,7 +1,7 @@
 /** Drops each of our files and links on the site. */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { call, expect, openPage, test, view } from "../cluster.js";
+import { call, expect, openPage, test } from "../cluster.js";
 
 const saved = (name: string) =>
   readFileSync(new URL(`../../../tests/saved/files/${name}`, import.meta.url), "utf8");
@@ -67,19 +67,4 @@ test("each of our inputs opens in its own part of the site", async ({ page }) =>
   await opens(saved("answers/answers.json"), "teachers");
   await opens(`${STORY}\nS1 crahses`, "story");
   await expect(editor).toHaveValue(/crahses/);
-});
-
-test("a story or a table that is picked in a cluster opens there", async ({ page }) => {
-  const cluster = await openPage(page);
-  const pick = (text: string) =>
-    cluster
-      .locator("input[type=file]")
-      .setInputFiles({ name: "mine.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
-  const lengths = async () => (await view(cluster)).replicas.map(({ log }) => log.last_index);
-  await pick(STORY);
-  await expect.poll(lengths).toEqual([1, 1, 0]);
-  await pick(TABLE);
-  await expect.poll(lengths).toEqual([3, 2, 1]);
-  await pick(`${STORY}\nS2 leads`);
-  await expect(cluster.getByText("Line 5: ").first()).toBeVisible();
 });

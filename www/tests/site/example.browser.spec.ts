@@ -1,9 +1,8 @@
-/** `examples/store`, and the guide's code for a page. `tests/embeds` runs the example in the npm package. */
-import { fileURLToPath } from "node:url";
+/**
+ * `examples/store`, and the guide's code for a page. `tests/embeds` runs the example in the npm package, and
+ * `later-modules.browser.spec.ts` runs it in the development server.
+ */
 import type { Page } from "@playwright/test";
-import { createServer } from "vite";
-import { examplePage } from "../../packaging/example.mjs";
-import { laterModules } from "../../packaging/serve/later-modules.mjs";
 import type { NodeError, NodeReply } from "../../pkg/raftarium.js";
 import { expect, test } from "../cluster.js";
 import { guidePage } from "../store-guide.mjs";
@@ -44,109 +43,148 @@ function drawnTexts(page: Page): Promise<string[]> {
   });
 }
 
-// Later puts move the entry into a snapshot, and out of its row.
-for (const laterKeys of ["", "abcd"]) {
-  test(`a put at a cut-off leader is replaced, ${laterKeys.length} puts later`, async ({
-    page,
-  }) => {
-    await openExample(page);
-    const leader = await put(page, "x", "1");
-    await page.locator(`#link-${leader}`).click();
-    expect(await put(page, "x", "2")).not.toBe(leader);
-    await expect(page.getByRole("status")).toContainText(`R${leader} could not finish the put`);
-    const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
-    const picture = page.getByRole("img");
-    await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
-    await expect(picture).toHaveAccessibleName(new RegExp(`R${leader} leader, cut off: x = 1`));
-    for (const key of laterKeys) await put(page, key, "1");
-    await page.locator(`#link-${leader}`).click();
-    await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));
-    await expect(picture).not.toHaveAccessibleName(/uncommitted|x = 1/);
-    if (laterKeys) await expect(picture).toHaveAccessibleName(inLog("snapshot"));
-    expect((await drawnTexts(page)).filter((text) => text.includes("replaced"))).toHaveLength(1);
-  });
+/** Lets a cut-off leader take a put, puts the later keys, and expects the picture to show the replaced entry. */
+async function replaceEntry(page: Page, laterKeys: string): Promise<void> {
+  const leader = await put(page, "x", "1");
+  await page.locator(`#link-${leader}`).click();
+  expect(await put(page, "x", "2")).not.toBe(leader);
+  await expect(page.getByRole("status")).toContainText(`R${leader} could not finish the put`);
+  const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
+  const picture = page.getByRole("img");
+  await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
+  await expect(picture).toHaveAccessibleName(new RegExp(`R${leader} leader, cut off: x = 1`));
+  for (const key of laterKeys) await put(page, key, "1");
+  await page.locator(`#link-${leader}`).click();
+  await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));
+  await expect(picture).not.toHaveAccessibleName(/uncommitted|x = 1/);
+  if (laterKeys) await expect(picture).toHaveAccessibleName(inLog("snapshot"));
+  expect((await drawnTexts(page)).filter((text) => text.includes("replaced"))).toHaveLength(1);
 }
 
-test("each kind of message in the legend has its own look", async ({ page }) => {
+test("the example's picture shows the logs, the stores and the messages", async ({ page }) => {
   await openExample(page);
-  const messages = [
-    { kind: "request_vote" },
-    { kind: "vote", granted: true },
-    { kind: "append_entries", entries: [{ index: 1, term: 1 }] },
-    { kind: "append_entries" },
-    { kind: "append_accepted" },
-  ];
-  const looks = await page
-    .locator("canvas")
-    .evaluate(async (canvas: HTMLCanvasElement, messages) => {
-      const { inFlight } = await import(`${location.href}driver.js`);
-      const { draw } = await import(`${location.href}drawing.js`);
-      performance.now = () => 150; // Holds each message in the middle of its link.
-      // All frames are drawn in one task, so only the message differs. The last frame has none.
-      const frames = [...messages, null].map((message) => {
-        inFlight.clear();
-        if (message) inFlight.add({ from: 2, to: 3, entries: [], sentAt: 0, ...message });
-        draw(null);
-        return canvas.toDataURL();
+
+  await test.step("a put at a cut-off leader is replaced", () => replaceEntry(page, ""));
+
+  await test.step("every store shows the key last used, until the visitor starts afresh", async () => {
+    for (const key of "abcdx") await put(page, key, "1");
+    const copies = async () => (await drawnTexts(page)).filter((text) => text === "x = 1");
+    await expect.poll(copies).toHaveLength(3);
+    expect(await drawnTexts(page)).toContain("Store:");
+    await Promise.all([page.waitForEvent("load"), page.locator("#afresh").click()]);
+    await page.locator("#get").click();
+    await expect(page.getByRole("status")).toContainText("x has no value");
+  });
+
+  // Later puts move the entry into a snapshot, and out of its row.
+  await test.step("a put at a cut-off leader is replaced, 4 puts later", () =>
+    replaceEntry(page, "abcd"));
+
+  await test.step("each kind of message in the legend has its own look", async () => {
+    const messages = [
+      { kind: "request_vote" },
+      { kind: "vote", granted: true },
+      { kind: "append_entries", entries: [{ index: 1, term: 1 }] },
+      { kind: "append_entries" },
+      { kind: "append_accepted" },
+    ];
+    const looks = await page
+      .locator("canvas")
+      .evaluate(async (canvas: HTMLCanvasElement, messages) => {
+        const { inFlight } = await import(`${location.href}driver.js`);
+        const { draw } = await import(`${location.href}drawing.js`);
+        performance.now = () => 150; // Holds each message in the middle of its link.
+        // All frames are drawn in one task, so only the message differs. The last frame has none.
+        const frames = [...messages, null].map((message) => {
+          inFlight.clear();
+          if (message) inFlight.add({ from: 2, to: 3, entries: [], sentAt: 0, ...message });
+          draw(null);
+          return canvas.toDataURL();
+        });
+        return new Set(frames).size;
+      }, messages);
+    expect(looks).toBe(messages.length + 1);
+  });
+});
+
+test("the example answers requests, and reports a failure", async ({
+  context,
+  page,
+  complaints,
+}) => {
+  const phone = { width: 360, height: 640 };
+  await page.setViewportSize(phone);
+  await openExample(page);
+
+  await test.step("on a phone, the status and the answers are in sight", async () => {
+    const status = page.getByRole("status");
+    await expect(status).toContainText("Put a value");
+    await expect(status).toBeInViewport({ ratio: 1 });
+    await put(page, "x", "1");
+    for (const height of [640, 740, 844]) {
+      await page.setViewportSize({ ...phone, height });
+      const isFormFree = await status.evaluate((output) => {
+        scrollTo(0, 0);
+        const box = output.getBoundingClientRect();
+        const form = document.querySelector("form")?.getBoundingClientRect() ?? box;
+        return box.bottom <= form.top || box.top >= form.bottom;
       });
-      return new Set(frames).size;
-    }, messages);
-  expect(looks).toBe(messages.length + 1);
-});
-
-test("every store shows the key last used, until the visitor starts afresh", async ({ page }) => {
-  await openExample(page);
-  for (const key of "abcdx") await put(page, key, "1");
-  const copies = async () => (await drawnTexts(page)).filter((text) => text === "x = 1");
-  await expect.poll(copies).toHaveLength(3);
-  expect(await drawnTexts(page)).toContain("Store:");
-  await Promise.all([page.waitForEvent("load"), page.locator("#afresh").click()]);
-  await page.locator("#get").click();
-  await expect(page.getByRole("status")).toContainText("x has no value");
-});
-
-test("overlapping requests settle in order, also after one has failed", async ({ page }) => {
-  await openExample(page);
-  await put(page, "x", "0");
-  await page.evaluate(async () => {
-    const { perform } = await import(`${location.href}driver.js`);
-    const settled: string[] = [];
-    Object.assign(window, { settled });
-    for (const operation of [
-      { type: "put", key: "x", value: "1" },
-      { type: "put", key: "x".repeat(1_000), value: "1" },
-      { type: "cas", key: "x", expected: "1", value: "2" },
-      { type: "get", key: "x" },
-    ]) {
-      perform(operation, () => {}).then(
-        (reply: NodeReply) => settled.push(String(reply.swapped ?? reply.value ?? reply.status)),
-        (error: NodeError) => settled.push(error.code),
-      );
+      expect(isFormFree, `${height} px`).toBe(true);
     }
-  });
-  await expect.poll(() => page.evaluate("settled")).toEqual(["ok", "argument", "true", "2"]);
-});
+    await page.setViewportSize(phone);
+    for (const control of ["#put", "#afresh"]) {
+      await page.locator(control).evaluate((button) => button.scrollIntoView(false));
+      await expect(status).toBeInViewport({ ratio: 1 });
+    }
 
-test("a failed write crashes its node, which can restart", async ({ page, complaints }) => {
-  await openExample(page);
-  await put(page, "x", "1");
-  await page.evaluate(() => {
-    const { add } = IDBObjectStore.prototype;
-    IDBObjectStore.prototype.add = function (record) {
-      const request = add.call(this, record);
-      if (this.name === "2") {
-        IDBObjectStore.prototype.add = add;
-        this.transaction.abort();
-      }
-      return request;
-    };
+    const second = await context.newPage();
+    await second.setViewportSize(phone);
+    await second.goto("examples/store/");
+    await expect(second.getByText("Another tab")).toBeInViewport({ ratio: 1 });
+    await second.close();
   });
-  await put(page, "x", "2");
-  await expect(page.getByRole("img")).toHaveAccessibleName(/R2 crashed/);
-  await expect(page.getByRole("alert")).toContainText(/R2.*AbortError/);
-  await page.getByRole("button", { name: "Restart R2" }).click();
-  await expect(page.getByRole("img")).toHaveAccessibleName(/R2 \w+: x = 2/);
-  expect(complaints.splice(0)).toEqual([expect.stringContaining("AbortError")]);
+
+  await test.step("overlapping requests settle in order, also after one has failed", async () => {
+    await put(page, "x", "0");
+    await page.evaluate(async () => {
+      const { perform } = await import(`${location.href}driver.js`);
+      const settled: string[] = [];
+      Object.assign(window, { settled });
+      for (const operation of [
+        { type: "put", key: "x", value: "1" },
+        { type: "put", key: "x".repeat(1_000), value: "1" },
+        { type: "cas", key: "x", expected: "1", value: "2" },
+        { type: "get", key: "x" },
+      ]) {
+        perform(operation, () => {}).then(
+          (reply: NodeReply) => settled.push(String(reply.swapped ?? reply.value ?? reply.status)),
+          (error: NodeError) => settled.push(error.code),
+        );
+      }
+    });
+    await expect.poll(() => page.evaluate("settled")).toEqual(["ok", "argument", "true", "2"]);
+  });
+
+  await test.step("a failed write crashes its node, which can restart", async () => {
+    await put(page, "x", "3");
+    await page.evaluate(() => {
+      const { add } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.add = function (record) {
+        const request = add.call(this, record);
+        if (this.name === "2") {
+          IDBObjectStore.prototype.add = add;
+          this.transaction.abort();
+        }
+        return request;
+      };
+    });
+    await put(page, "x", "4");
+    await expect(page.getByRole("img")).toHaveAccessibleName(/R2 crashed/);
+    await expect(page.getByRole("alert")).toContainText(/R2.*AbortError/);
+    await page.getByRole("button", { name: "Restart R2" }).click();
+    await expect(page.getByRole("img")).toHaveAccessibleName(/R2 \w+: x = 4/);
+    expect(complaints.splice(0)).toEqual([expect.stringContaining("AbortError")]);
+  });
 });
 
 test("the example says why it does not start", async ({ context, page: second }) => {
@@ -186,36 +224,6 @@ test("without its lock, the example keeps its disks in memory", async ({ page })
   }
 });
 
-test("on a phone, the status and the answers are in sight", async ({ context, page }) => {
-  const phone = { width: 360, height: 640 };
-  await page.setViewportSize(phone);
-  await openExample(page);
-  const status = page.getByRole("status");
-  await expect(status).toContainText("Put a value");
-  await expect(status).toBeInViewport({ ratio: 1 });
-  await put(page, "x", "1");
-  for (const height of [640, 740, 844]) {
-    await page.setViewportSize({ ...phone, height });
-    const isFormFree = await status.evaluate((output) => {
-      scrollTo(0, 0);
-      const box = output.getBoundingClientRect();
-      const form = document.querySelector("form")?.getBoundingClientRect() ?? box;
-      return box.bottom <= form.top || box.top >= form.bottom;
-    });
-    expect(isFormFree, `${height} px`).toBe(true);
-  }
-  await page.setViewportSize(phone);
-  for (const control of ["#put", "#afresh"]) {
-    await page.locator(control).evaluate((button) => button.scrollIntoView(false));
-    await expect(status).toBeInViewport({ ratio: 1 });
-  }
-
-  const second = await context.newPage();
-  await second.setViewportSize(phone);
-  await second.goto("examples/store/");
-  await expect(second.getByText("Another tab")).toBeInViewport({ ratio: 1 });
-});
-
 test("the guide's store keeps the puts of two tabs", async ({ context, page: second }) => {
   const body = guidePage();
   await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
@@ -249,29 +257,4 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   expect(await ask(second, swap)).toMatchObject({ swapped: true });
   expect(await ask(second, `{ type: "get", key: "a" }`)).toMatchObject({ value: "2" });
   expect(await second.evaluate("disks.flat().map((record) => record.length)")).not.toContain(0);
-});
-
-test.describe(() => {
-  // The development server has a port of its own.
-  test.use({ baseURL: "http://127.0.0.1" });
-
-  test("the example's nodes start in the development server", async ({ page }, info) => {
-    const server = await createServer({
-      root: fileURLToPath(new URL("../..", import.meta.url)),
-      configFile: false,
-      cacheDir: info.outputPath("cache"),
-      logLevel: "warn",
-      plugins: [examplePage(), laterModules()],
-      optimizeDeps: { noDiscovery: true },
-      server: { host: "127.0.0.1", port: 0, watch: null },
-    });
-    try {
-      await server.listen();
-      await page.goto(`${server.resolvedUrls?.local[0]}examples/store`);
-      await expect(page.getByRole("img")).toHaveAccessibleName(/R\d follower/);
-    } finally {
-      await page.close();
-      await server.close();
-    }
-  });
 });

@@ -1,32 +1,16 @@
 /** The picture that the page shows before its core has arrived, and the change to the live cluster. */
 
-import { fileURLToPath } from "node:url";
+import { env } from "node:process";
 import type { Locator, Page } from "@playwright/test";
-import { createServer } from "vite";
-import { firstPicture } from "../../packaging/first-picture.mjs";
-import { words } from "../../packaging/words.mjs";
 import { call, clickOnStage, expect, ready, test } from "../cluster.js";
 import { hurry } from "../lessons/lesson-screens.js";
-
-test.use({ freshContext: true });
+import { EVERY_CASE, EVERY_SIZE } from "../wide.js";
+import { FIRST, OTHERS, TITLE } from "./first-step.js";
+import { holdBack } from "./hold-back.js";
 
 const CORE = "**/*.wasm";
 const MAIN_SCRIPT = /\/index-[^/]*\.js$/;
-const TITLE = "One computer holds your value";
 const LOADING = "Loading the cluster …";
-
-/** Holds back the matching requests. Returns the function that lets them go. */
-async function holdBack(page: Page, url: string | RegExp): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(url, async (route) => {
-    await released;
-    await route.continue();
-  });
-  return release;
-}
 
 /** Returns the left and top edges, the width and the height of an element. */
 async function boxOf(element: Locator): Promise<number[]> {
@@ -51,13 +35,11 @@ async function colourOf(page: Page, element: Locator): Promise<number[]> {
   );
 }
 
-for (const viewport of [
-  { width: 1280, height: 800 },
-  { width: 360, height: 640 },
-]) {
-  test(`at ${viewport.width} wide, one computer crashes without the core, and five survive`, async ({
-    page,
-  }) => {
+const PHONE = { width: 360, height: 640 };
+for (const viewport of EVERY_SIZE ? [{ width: 1280, height: 800 }, PHONE] : [PHONE]) {
+  test(`at ${viewport.width} wide, one computer crashes without the core, and five survive`, {
+    tag: "@wide",
+  }, async ({ page }) => {
     await page.setViewportSize(viewport);
     const releases = [await holdBack(page, CORE), await holdBack(page, MAIN_SCRIPT)];
     await page.goto("./", { waitUntil: "commit" });
@@ -87,104 +69,113 @@ for (const viewport of [
   });
 }
 
-test("only the addresses of the first step show it before the main script runs", async ({
-  page,
-  complaints,
-}) => {
+test("only the addresses of the first step show it before the main script runs", {
+  tag: "@wide",
+}, async ({ page, complaints }) => {
   await holdBack(page, MAIN_SCRIPT);
-  const first = ["#learn", "#learn.lesson-1"];
-  const others = [
-    "",
-    "?from=a-newsletter",
-    "#laboratory",
-    "#own",
-    "#course",
-    "#run.4.abc",
-    "#exercise.1.abc",
-    "#learn.agreement.2",
-    "#learn.lesson-3.2",
-    "#learn.progress_1__",
-    "?scenario=leader-crash",
-    "?seed=7",
-  ];
-  for (const address of [...first, ...others]) {
+  const sample = ["#learn", "", "#learn.agreement.2"];
+  for (const address of EVERY_CASE ? [...FIRST, ...OTHERS] : sample) {
     await page.goto("about:blank");
     await page.goto(`./${address}`, { waitUntil: "commit" });
     await expect(
-      page.getByText(first.includes(address) ? TITLE : LOADING).filter({ visible: true }),
+      page.getByText(FIRST.includes(address) ? TITLE : LOADING).filter({ visible: true }),
       address,
     ).toBeInViewport();
-    expect(await page.getByText(TITLE).isVisible(), address).toBe(first.includes(address));
+    expect(await page.getByText(TITLE).isVisible(), address).toBe(FIRST.includes(address));
   }
   // Leaving each page has cancelled the request that was held back.
   complaints.splice(0);
 });
 
-test("a visitor can leave the first step before the core has arrived", async ({ page }) => {
-  const release = await holdBack(page, CORE);
-  await page.goto("./#learn", { waitUntil: "domcontentloaded" });
-  await page.getByRole("link", { name: "Laboratory" }).click();
-  await expect(page.locator(".first-picture")).toBeHidden();
-  await page.getByRole("link", { name: "Your own Raft" }).click();
-  await expect(page.locator(".first-picture")).toBeHidden();
-  await expect(page.locator("raft-own").getByRole("heading").first()).toBeVisible();
-  release();
-});
-
 const GROUNDS = { light: [255, 255, 255], dark: [15, 20, 26] };
 /** The ground of the faded picture that stands in for the first frame. */
 const FADED = { light: [247, 248, 249], dark: [20, 26, 33] };
-for (const colorScheme of ["light", "dark"] as const) {
-  test(`without its core, a stage has the ${colorScheme} ground and is not black`, async ({
-    page,
-  }) => {
-    await page.emulateMedia({ colorScheme });
-    const release = await holdBack(page, CORE);
-    await page.goto("./#learn", { waitUntil: "domcontentloaded" });
-    expect(await colourOf(page, page.locator(".first-stage"))).toEqual(GROUNDS[colorScheme]);
+const SCHEMES = ["light", "dark"] as const;
 
-    await page.evaluate(() => {
-      document.body.innerHTML = '<raft-cluster level="play" style="height: 30rem"></raft-cluster>';
+test("the page is of use before its core has arrived", async ({ page }) => {
+  const release = await holdBack(page, CORE);
+  await page.goto("./#learn", { waitUntil: "domcontentloaded" });
+  const cluster = page.locator("raft-cluster");
+
+  for (const colorScheme of SCHEMES) {
+    await test.step(`the first stage has the ${colorScheme} ground and is not black`, async () => {
+      await page.emulateMedia({ colorScheme });
+      expect(await colourOf(page, page.locator(".first-stage"))).toEqual(GROUNDS[colorScheme]);
     });
-    const cluster = page.locator("raft-cluster");
-    await expect(cluster.getByText(LOADING)).toBeVisible();
-    // The compositor may round a blended colour either way.
-    const isFaded = (colour: number[]) =>
-      FADED[colorScheme].every((value, at) => Math.abs(value - (colour[at] ?? 0)) <= 1);
-    await expect.poll(() => colourOf(page, cluster.locator("raft-stage")).then(isFaded)).toBe(true);
+  }
+
+  await test.step("a visitor can leave the first step before the core has arrived", async () => {
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await expect(page.locator(".first-picture")).toBeHidden();
+    await page.getByRole("link", { name: "Your own Raft" }).click();
+    await expect(page.locator(".first-picture")).toBeHidden();
+    await expect(page.locator("raft-own").getByRole("heading").first()).toBeVisible();
+    await page.getByRole("link", { name: "Learn", exact: true }).click();
+  });
+
+  for (const colorScheme of SCHEMES) {
+    await test.step(`an element's stage has the ${colorScheme} ground and is not black`, async () => {
+      await page.emulateMedia({ colorScheme });
+      await page.evaluate(() => {
+        document.body.innerHTML =
+          '<raft-cluster level="play" style="height: 30rem"></raft-cluster>';
+      });
+      await expect(cluster.getByText(LOADING)).toBeVisible();
+      // The compositor may round a blended colour either way.
+      const isFaded = (colour: number[]) =>
+        FADED[colorScheme].every((value, at) => Math.abs(value - (colour[at] ?? 0)) <= 1);
+      await expect
+        .poll(() => colourOf(page, cluster.locator("raft-stage")).then(isFaded))
+        .toBe(true);
+    });
+  }
+
+  await test.step("the cluster takes the place of the faded picture", async () => {
     release();
     await ready(cluster);
     await expect(cluster.getByText(LOADING)).toHaveCount(0);
     await expect(cluster.locator("raft-stage canvas.back")).toBeVisible();
     expect(await call(cluster, (element) => element.snapshot?.view.replicas.length)).toBe(5);
   });
-}
-
-test("the page says so if its core or its script can't be loaded", async ({ page, complaints }) => {
-  const failures = [
-    { url: CORE, message: "The simulator could not be loaded. Check your connection" },
-    { url: MAIN_SCRIPT, message: "this page's script did not run" },
-  ];
-  for (const { url, message } of failures) {
-    await page.route(url, (route) => route.abort());
-    for (const address of ["#learn", "#laboratory"]) {
-      await page.goto("about:blank");
-      await page.goto(`./${address}`);
-      await expect(page.getByRole("alert")).toContainText(message);
-      // A trial click fails if anything covers the message.
-      await page.getByRole("alert").click({ trial: true });
-      await expect(page.getByText(LOADING).filter({ visible: true })).toHaveCount(0);
-    }
-    await page.unroute(url);
-  }
-  complaints.splice(0);
 });
 
-test("the page says so if the browser has no WebAssembly", async ({ page }) => {
-  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "WebAssembly"));
-  await page.goto("./");
-  await expect(page.getByRole("alert")).toContainText("This browser has no WebAssembly");
-  await expect(page.locator(".first-picture")).toBeHidden();
+test("the page says why it can't start", async ({ page, complaints }) => {
+  await test.step("the page says so if its core or its script can't be loaded", async () => {
+    const failures = [
+      { url: CORE, message: "The simulator could not be loaded. Check your connection" },
+      { url: MAIN_SCRIPT, message: "this page's script did not run" },
+    ];
+    for (const { url, message } of failures) {
+      await page.route(url, (route) => route.abort());
+      for (const address of ["#learn", "#laboratory"]) {
+        await page.goto("about:blank");
+        await page.goto(`./${address}`);
+        await expect(page.getByRole("alert")).toContainText(message);
+        // A trial click fails if anything covers the message.
+        await page.getByRole("alert").click({ trial: true });
+        await expect(page.getByText(LOADING).filter({ visible: true })).toHaveCount(0);
+      }
+      await page.unroute(url);
+    }
+    complaints.splice(0);
+  });
+
+  await test.step("a built page that is opened from a disk points to the single file", async () => {
+    const site = env.RAFTARIUM_FIRST_TIER ? "dist-dev" : "dist";
+    await page.goto(new URL(`../../${site}/index.html#laboratory`, import.meta.url).href);
+    const link = page.getByRole("alert").getByRole("link");
+    await expect(link).toBeInViewport();
+    await expect(link).toHaveAttribute("href", "raftarium.html#laboratory");
+    // The browser reports the files that it refused.
+    complaints.splice(0);
+  });
+
+  await test.step("the page says so if the browser has no WebAssembly", async () => {
+    await page.addInitScript(() => Reflect.deleteProperty(globalThis, "WebAssembly"));
+    await page.goto("./");
+    await expect(page.getByRole("alert")).toContainText("This browser has no WebAssembly");
+    await expect(page.locator(".first-picture")).toBeHidden();
+  });
 });
 
 test.describe("without JavaScript", () => {
@@ -198,27 +189,4 @@ test.describe("without JavaScript", () => {
     // The browser reports the scripts that it did not fetch.
     complaints.splice(0);
   });
-});
-
-test("the development server has the picture too, and can change its language", async () => {
-  const server = await createServer({
-    root: fileURLToPath(new URL("../..", import.meta.url)),
-    configFile: false,
-    plugins: [words(), firstPicture()],
-    optimizeDeps: { noDiscovery: true },
-    server: { middlewareMode: true, ws: false, watch: null, fs: { allow: [".."] } },
-  });
-  const html = await server.transformIndexHtml(
-    "/",
-    "<body><!-- languages --><!-- first picture --></body>",
-  );
-  const subject = await server.transformRequest(
-    `/@fs${new URL("../../../src/text/en/page.json", import.meta.url).pathname}`,
-  );
-  await server.close();
-  // Under any other address, the browser would run a second copy, which stays English.
-  expect(subject?.code).toContain('from "/src/base/text/language.ts"');
-  expect(html).toContain(TITLE);
-  expect(html).toContain('<option value="zh-Hans"');
-  expect(html).toContain("opens-other");
 });

@@ -73,6 +73,11 @@ test("a cluster runs on the player alone, and the other features wait with a not
     await page.evaluate(() => location.assign("#laboratory"));
     await expect(page.locator("raft-plots canvas").first()).toBeVisible();
     expect(loads).toHaveLength(1);
+
+    await test.step("the example's nodes start in the development server", async () => {
+      await page.goto(`${site}examples/store`);
+      await expect(page.getByRole("img")).toHaveAccessibleName(/R\d follower/);
+    });
   } finally {
     // The server does not close while a request waits.
     writeFileSync(allBuilt, "");

@@ -35,31 +35,29 @@ const test = base.extend<{ site: string }>({
 });
 test.use({ freshContext: true });
 
-test("a figure's file and its translation arrive, and no message has the password", async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}notes.html`);
-  const clusters = page.locator("raft-cluster");
-  const alert = clusters.first().getByRole("alert");
-  await expect(alert).toContainText("gone.json");
-  await expect(alert).not.toContainText("spring");
-  await expect(alert).toContainText(/\p{Script=Han}.*404/u);
-  await ready(clusters.last());
-  expect(await call(clusters.last(), (it) => it.simulation?.scenario().title)).toBe("Mine");
-});
+test("a link with a password opens a class's pages", async ({ page, site }) => {
+  await test.step("a figure's file and its translation arrive, and no message has the password", async () => {
+    await page.goto(`${site}notes.html`);
+    const clusters = page.locator("raft-cluster");
+    const alert = clusters.first().getByRole("alert");
+    await expect(alert).toContainText("gone.json");
+    await expect(alert).not.toContainText("spring");
+    await expect(alert).toContainText(/\p{Script=Han}.*404/u);
+    await ready(clusters.last());
+    expect(await call(clusters.last(), (it) => it.simulation?.scenario().title)).toBe("Mine");
+  });
 
-test("the site keeps the run and the language in its address, and its links lack the password", async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}?lang=zh-Hans#laboratory`);
-  const cluster = page.locator("raft-cluster");
-  await ready(cluster);
-  await expect(page).toHaveURL(/#run\./);
-  await expect(page.locator("header").first()).toContainText(/\p{Script=Han}{3}/u);
-  await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
-  await page.locator(".language select").selectOption("en", { force: true });
-  await expect(page).toHaveURL(/lang=en/);
-  expect(await call(cluster, ({ controller }) => controller.sharing.base)).not.toContain("spring");
+  await test.step("the site keeps the run and the language in its address, and its links lack the password", async () => {
+    await page.goto(`${site}?lang=zh-Hans#laboratory`);
+    const cluster = page.locator("raft-cluster");
+    await ready(cluster);
+    await expect(page).toHaveURL(/#run\./);
+    await expect(page.locator("header").first()).toContainText(/\p{Script=Han}{3}/u);
+    await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
+    await page.locator(".language select").selectOption("en", { force: true });
+    await expect(page).toHaveURL(/lang=en/);
+    expect(await call(cluster, ({ controller }) => controller.sharing.base)).not.toContain(
+      "spring",
+    );
+  });
 });

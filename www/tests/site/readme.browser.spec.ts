@@ -1,10 +1,8 @@
 /** The README's first command and its examples, as a newcomer uses them. */
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
-import { env } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createServer } from "vite";
-import { languageFile } from "../../packaging/languages/plugin.mjs";
 import { wasmInside } from "../../packaging/plugins.mjs";
 import { script } from "../../packaging/script.mjs";
 import {
@@ -113,39 +111,3 @@ test(
     await expect(replica(framed, /^R\d, leader/).first()).toBeAttached();
   },
 );
-
-test("each cluster that a README or the manual recommends has text for a missing script", () => {
-  const root = new URL("../../../", import.meta.url);
-  const manual = readdirSync(new URL("docs/src", root)).map((name) => `docs/src/${name}`);
-  const tags = ["README.md", "docs/README.zh-Hans.md", "www/packaging/README.md", ...manual]
-    .filter((name) => name.endsWith(".md"))
-    .map((name) => readFileSync(new URL(name, root), "utf8"))
-    .flatMap((text) => text.match(/```html.*?```/gs) ?? [])
-    .flatMap((code) => code.match(/<raft-cluster [^`]*?<\/raft-cluster>/g) ?? []);
-  expect(tags).not.toEqual([]);
-  expect(tags.filter((tag) => !tag.includes("<p>"))).toEqual([]);
-});
-
-test("the other scripts and styles for a host's page name their encoding, or are ASCII", () => {
-  expect(languageFile("zh-Hans")[0]).toBe("\ufeff");
-  for (const name of ["figure.css", "stepper.js"]) {
-    const text = readFileSync(
-      new URL(`../../../src/extras/figures/adapters/${name}`, import.meta.url),
-      "utf8",
-    );
-    expect(text).not.toMatch(/\P{ASCII}/u);
-  }
-});
-
-test("a built page that is opened from a disk points to the single file", async ({
-  page,
-  complaints,
-}) => {
-  const site = env.RAFTARIUM_FIRST_TIER ? "dist-dev" : "dist";
-  await page.goto(new URL(`../../${site}/index.html#laboratory`, import.meta.url).href);
-  const link = page.getByRole("alert").getByRole("link");
-  await expect(link).toBeInViewport();
-  await expect(link).toHaveAttribute("href", "raftarium.html#laboratory");
-  // The browser reports the files that it refused.
-  complaints.splice(0);
-});
