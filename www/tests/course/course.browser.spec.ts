@@ -4,14 +4,9 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test, view } from "../cluster.js";
-import { openMenu, showTab, use } from "../menus.mjs";
-
-/** Reads a pinned file: the command line's output, or one of its inputs. */
-const pinned = (name: string) =>
-  readFileSync(
-    new URL(`../../../tests/commands_and_files/course/${name}`, import.meta.url),
-    "utf8",
-  );
+import { showTab, use } from "../menus.mjs";
+import { pinned } from "./pinned.js";
+import { expectFigures, press } from "./strip.js";
 
 async function toTable(page: Page): Promise<void> {
   // A phone has the first link in its menu.
@@ -30,11 +25,6 @@ async function openCourse(page: Page): Promise<{ cluster: Locator; course: Locat
 
 function done(course: Locator) {
   return expect(course.getByRole("status")).toHaveText(/^Done: /);
-}
-
-async function runShipped(course: Locator): Promise<void> {
-  await course.getByRole("button", { name: "Run the built-in files" }).click();
-  await done(course);
 }
 
 function row(course: Locator, name: string): Locator {
@@ -67,160 +57,160 @@ const THREE = Object.fromEntries(
   [FEW, "storm.json", "malformed.json"].map((name) => [name, pinned(name)]),
 );
 
-test("other settings are shown beside ours, and a malformed file says what is wrong", async ({
-  page,
-}) => {
-  const { course } = await openCourse(page);
-  await course.getByRole("combobox", { name: "Replication" }).selectOption("eager");
-  await course.getByRole("combobox", { name: "Reads" }).selectOption("log");
-  for (const [label, value] of [
-    ["Heartbeat, ms", "100"],
-    ["Election timeout, ms", "300"],
-    ["Entries per message", "1"],
-    ["Runs per file", "2"],
-  ] as const) {
-    await course.getByRole("spinbutton", { name: label }).fill(value);
-  }
-  // Files can be dropped anywhere, even on a heading far from the table.
-  await drop(page, page.getByRole("heading", { name: "Raftarium" }), THREE);
-  await done(course);
-  expect(await saved(page, course, "Save as Markdown")).toBe(pinned("compared.md"));
-  expect(await saved(page, course, "Save as CSV")).toBe(pinned("compared.csv"));
-  await expect(row(course, "storm")).toHaveCount(2);
-  await expect(row(course, "storm").last()).toContainText("bonus below 0.300 ms");
-  await expect(course.getByText("malformed", { exact: true }).last()).toBeVisible();
-  await expect(course.getByText("lifetime: must be 5 to 600, not 4")).toBeVisible();
-
-  // With the default settings restored, there is nothing to compare.
-  await course.getByRole("button", { name: "Our settings" }).click();
-  await course.getByRole("button", { name: "Run again" }).click();
-  await done(course);
-  await expect(row(course, "storm")).toHaveCount(1);
-  await expect(course.getByRole("columnheader", { name: "settings" })).toHaveCount(0);
-  await course.getByRole("spinbutton", { name: "Heartbeat, ms" }).fill("1200");
-  await course.getByRole("button", { name: "Run again" }).click();
-  await expect(course.getByRole("spinbutton", { name: "Election timeout, ms" })).toHaveValue(
-    "1210",
-  );
-  await done(course);
-  await expect(row(course, "storm")).toHaveCount(2);
-  await expect(course.getByRole("alert")).toHaveCount(0);
-});
-
-test("the built-in table is the command line's, and a row is watched as it was run", async ({
-  page,
-}) => {
+test("the table runs dropped files", async ({ page, complaints }) => {
   const { cluster, course } = await openCourse(page);
-  await runShipped(course);
-  await expect(course.getByRole("status")).toHaveText("Done: 16 passed, 0 failed.");
-  expect(await saved(page, course, "Save as Markdown")).toBe(pinned("shipped.md"));
-  expect(await saved(page, course, "Save as CSV")).toBe(pinned("shipped.csv"));
-  // The table shows the same.
-  const reads = row(course, "simple-reads");
-  await expect(reads.getByRole("cell")).toHaveText([
-    "yes",
-    /976\s+bonus/,
-    /0\s+bonus/,
-    /0\s+bonus/,
-    /0\.300 ms\s+bonus/,
-  ]);
 
-  const button = course.getByRole("button", { name: "Watch crash-leader", exact: true });
-  await button.focus();
-  await page.keyboard.press("Enter");
-  await expect(cluster.getByRole("heading", { name: "crash-leader" })).toBeVisible();
-  await expect(row(course, "crash-leader")).toHaveAttribute("aria-current", "true");
-  await expect(page.getByRole("main")).toBeFocused();
-  await expect.poll(async () => (await view(cluster)).clients.length).toBe(9);
-
-  // The interventions are listed, and clicking one seeks to it.
-  const crash = cluster
-    .locator("raft-narration-panel li")
-    .filter({ hasText: /^\s*15\.000 s\s+R\d crashes\./ });
-  await crash.getByRole("button").click();
-  await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(14_900_000);
-  const before = await view(cluster);
-  await cluster.getByRole("button", { name: "Step forward", exact: true }).click();
-  await showTab(cluster, "Events");
-  await expect(cluster.locator("raft-event-list li").getByText(/^R\d crashes\.$/)).toBeVisible();
-  expect((await view(cluster)).replicas.filter(({ status }) => status === "crashed")).toHaveLength(
-    1,
-  );
-  await showTab(cluster, "Narration");
-  await crash.getByRole("button").click();
-  await expect.poll(async () => (await view(cluster)).events).toBe(before.events);
-
-  // A long narration does not make the page longer.
-  const heights = () =>
-    page.evaluate(() => document.documentElement.scrollHeight - document.body.offsetHeight);
-  expect(await heights()).toBeLessThanOrEqual(1);
-
-  // At its end the world has sent as many messages as the table says.
-  const messages = await call(cluster, ({ simulation }) => {
-    while (simulation && simulation.nextDue(37_000_000) !== 0) {
-      simulation.proceed();
-    }
-    return simulation?.view().counters.replica_messages;
+  await test.step("a click anywhere in a row watches it", async () => {
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await drop(page, page.locator("canvas.front"), { [FEW]: pinned(FEW) });
+    await done(course);
+    await row(course, "few-messages").getByRole("cell").nth(2).click();
+    await expect(cluster.getByRole("heading", { name: "few-messages" })).toBeVisible();
+    await toTable(page);
   });
-  await expect(row(course, "crash-leader")).toContainText(`${messages} bonus`);
 
-  // Restarting keeps the recorded interventions.
-  await use(cluster, "Start again");
-  await expect(crash).toBeVisible();
-  await expect.poll(async () => (await view(cluster)).now_us).toBeLessThan(14_000_000);
+  await test.step("other settings are shown beside ours, and a malformed file says what is wrong", async () => {
+    await course.getByRole("combobox", { name: "Replication" }).selectOption("eager");
+    await course.getByRole("combobox", { name: "Reads" }).selectOption("log");
+    for (const [label, value] of [
+      ["Heartbeat, ms", "100"],
+      ["Election timeout, ms", "300"],
+      ["Entries per message", "1"],
+      ["Runs per file", "2"],
+    ] as const) {
+      await course.getByRole("spinbutton", { name: label }).fill(value);
+    }
+    // Files can be dropped anywhere, even on a heading far from the table.
+    await drop(page, page.getByRole("heading", { name: "Raftarium" }), THREE);
+    await done(course);
+    expect(await saved(page, course, "Save as Markdown")).toBe(pinned("compared.md"));
+    expect(await saved(page, course, "Save as CSV")).toBe(pinned("compared.csv"));
+    await expect(row(course, "storm")).toHaveCount(2);
+    await expect(row(course, "storm").last()).toContainText("bonus below 0.300 ms");
+    await expect(course.getByText("malformed", { exact: true }).last()).toBeVisible();
+    await expect(course.getByText("lifetime: must be 5 to 600, not 4")).toBeVisible();
+  });
 
-  // A manual action discards the rest of the recording. The narration shows that even while paused,
-  // when no frame is drawn by itself.
-  await call(cluster, (element) => element.pause());
-  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
-  await expect(crash).toHaveCount(0);
-  await expect(cluster.locator("raft-narration-panel")).toContainText("R2 crashes.");
+  await test.step("a table downloads the core once, and runs even if no worker's script can be fetched", async () => {
+    await expect(course.getByText(/^Ran in /)).toHaveText("Ran in a worker.");
+    expect(complaints).toEqual([]);
+
+    await page.route(/\/worker-[^/]*\.js$|\.wasm$/, (route) => route.abort());
+    await course.getByRole("button", { name: "Run again" }).click();
+    await expect(course.getByText(/^Ran in /)).toContainText("Ran in the page itself");
+    await done(course);
+    expect(await saved(page, course, "Save as CSV")).toBe(pinned("compared.csv"));
+    expect(page.workers()).toEqual([]);
+    complaints.splice(0);
+    await page.unrouteAll();
+  });
+
+  await test.step("with the default settings restored, there is nothing to compare", async () => {
+    await course.getByRole("button", { name: "Our settings" }).click();
+    await course.getByRole("button", { name: "Run again" }).click();
+    await done(course);
+    await expect(row(course, "storm")).toHaveCount(1);
+    await expect(course.getByRole("columnheader", { name: "settings" })).toHaveCount(0);
+    await course.getByRole("spinbutton", { name: "Heartbeat, ms" }).fill("1200");
+    await course.getByRole("button", { name: "Run again" }).click();
+    await expect(course.getByRole("spinbutton", { name: "Election timeout, ms" })).toHaveValue(
+      "1210",
+    );
+    await done(course);
+    await expect(row(course, "storm")).toHaveCount(2);
+    await expect(course.getByRole("alert")).toHaveCount(0);
+  });
 });
 
-test("a click anywhere in a row watches it", async ({ page }) => {
+test("the table runs the built-in files", async ({ page }) => {
   const { cluster, course } = await openCourse(page);
-  await page.getByRole("link", { name: "Laboratory" }).click();
-  await drop(page, page.locator("canvas.front"), { [FEW]: pinned(FEW) });
-  await done(course);
-  await row(course, "few-messages").getByRole("cell").nth(2).click();
-  await expect(cluster.getByRole("heading", { name: "few-messages" })).toBeVisible();
-});
 
-test("a table can be stopped, and the cluster does not mind", async ({ page }) => {
-  const { cluster, course } = await openCourse(page);
-  await course.getByRole("spinbutton", { name: "Runs per file" }).fill("100");
-  await course.getByRole("button", { name: "Run the built-in files" }).click();
-  await expect(course.getByRole("progressbar")).toBeVisible();
-  await expect(course.getByText(/^[1-9]\d* of 1,600 runs: [a-z]/)).toBeVisible();
-  await page.getByRole("link", { name: "Laboratory" }).click();
-  const { events } = await view(cluster);
-  await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
-  await page.goBack();
-  await course.getByRole("button", { name: "Stop" }).click();
-  await expect(course.getByRole("status")).toHaveText(/^Stopped: /);
-  await expect(course.getByRole("progressbar")).toHaveCount(0);
-  await expect(row(course, "advanced-all")).toContainText("not run");
-  expect(await saved(page, course, "Save as CSV")).toContain("advanced-all,default,not run,");
-  await course.getByRole("button", { name: "Watch simple-reads", exact: true }).click();
-  await expect(cluster.getByRole("heading", { name: "simple-reads" })).toBeVisible();
-});
+  await test.step("a table can be stopped, and the cluster does not mind", async () => {
+    await course.getByRole("spinbutton", { name: "Runs per file" }).fill("100");
+    await course.getByRole("button", { name: "Run the built-in files" }).click();
+    await expect(course.getByRole("progressbar")).toBeVisible();
+    await expect(course.getByText(/^[1-9]\d* of 1,600 runs: [a-z]/)).toBeVisible();
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    const { events } = await view(cluster);
+    await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
+    await page.goBack();
+    await course.getByRole("button", { name: "Stop" }).click();
+    await expect(course.getByRole("status")).toHaveText(/^Stopped: /);
+    await expect(course.getByRole("progressbar")).toHaveCount(0);
+    await expect(row(course, "advanced-all")).toContainText("not run");
+    expect(await saved(page, course, "Save as CSV")).toContain("advanced-all,default,not run,");
+    await course.getByRole("button", { name: "Watch simple-reads", exact: true }).click();
+    await expect(cluster.getByRole("heading", { name: "simple-reads" })).toBeVisible();
+  });
 
-test("a table downloads the core once, and runs even if no worker's script can be fetched", async ({
-  page,
-  complaints,
-}) => {
-  const { course } = await openCourse(page);
-  await runShipped(course);
-  await expect(course.getByText(/^Ran in /)).toHaveText("Ran in a worker.");
-  expect(complaints).toEqual([]);
+  await test.step("the built-in table is the command line's, and a row is watched as it was run", async () => {
+    await toTable(page);
+    await course.getByRole("spinbutton", { name: "Runs per file" }).fill("1");
+    await course.getByRole("button", { name: "Run the built-in files" }).click();
+    await expect(course.getByRole("status")).toHaveText("Done: 16 passed, 0 failed.");
+    expect(await saved(page, course, "Save as Markdown")).toBe(pinned("shipped.md"));
+    expect(await saved(page, course, "Save as CSV")).toBe(pinned("shipped.csv"));
+    // The table shows the same.
+    const reads = row(course, "simple-reads");
+    await expect(reads.getByRole("cell")).toHaveText([
+      "yes",
+      /976\s+bonus/,
+      /0\s+bonus/,
+      /0\s+bonus/,
+      /0\.300 ms\s+bonus/,
+    ]);
 
-  await page.route(/\/worker-[^/]*\.js$|\.wasm$/, (route) => route.abort());
-  await course.getByRole("button", { name: "Run again" }).click();
-  await expect(course.getByText(/^Ran in /)).toContainText("Ran in the page itself");
-  await done(course);
-  expect(await saved(page, course, "Save as CSV")).toBe(pinned("shipped.csv"));
-  expect(page.workers()).toEqual([]);
-  complaints.splice(0);
+    const button = course.getByRole("button", { name: "Watch crash-leader", exact: true });
+    await button.focus();
+    await page.keyboard.press("Enter");
+    await expect(cluster.getByRole("heading", { name: "crash-leader" })).toBeVisible();
+    await expect(row(course, "crash-leader")).toHaveAttribute("aria-current", "true");
+    await expect(page.getByRole("main")).toBeFocused();
+    await expect.poll(async () => (await view(cluster)).clients.length).toBe(9);
+
+    // The interventions are listed, and clicking one seeks to it.
+    const crash = cluster
+      .locator("raft-narration-panel li")
+      .filter({ hasText: /^\s*15\.000 s\s+R\d crashes\./ });
+    await crash.getByRole("button").click();
+    await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(14_900_000);
+    const before = await view(cluster);
+    await cluster.getByRole("button", { name: "Step forward", exact: true }).click();
+    await showTab(cluster, "Events");
+    await expect(cluster.locator("raft-event-list li").getByText(/^R\d crashes\.$/)).toBeVisible();
+    expect(
+      (await view(cluster)).replicas.filter(({ status }) => status === "crashed"),
+    ).toHaveLength(1);
+    await showTab(cluster, "Narration");
+    await crash.getByRole("button").click();
+    await expect.poll(async () => (await view(cluster)).events).toBe(before.events);
+
+    // A long narration does not make the page longer.
+    const heights = () =>
+      page.evaluate(() => document.documentElement.scrollHeight - document.body.offsetHeight);
+    expect(await heights()).toBeLessThanOrEqual(1);
+
+    // At its end the world has sent as many messages as the table says.
+    const messages = await call(cluster, ({ simulation }) => {
+      while (simulation && simulation.nextDue(37_000_000) !== 0) {
+        simulation.proceed();
+      }
+      return simulation?.view().counters.replica_messages;
+    });
+    await expect(row(course, "crash-leader")).toContainText(`${messages} bonus`);
+
+    // Restarting keeps the recorded interventions.
+    await use(cluster, "Start again");
+    await expect(crash).toBeVisible();
+    await expect.poll(async () => (await view(cluster)).now_us).toBeLessThan(14_000_000);
+
+    // A manual action discards the rest of the recording. The narration shows that even while paused,
+    // when no frame is drawn by itself.
+    await call(cluster, (element) => element.pause());
+    await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+    await expect(crash).toHaveCount(0);
+    await expect(cluster.locator("raft-narration-panel")).toContainText("R2 crashes.");
+  });
 });
 
 test("files run in a worker, or in one from a blob, or in the page: whatever may start", async ({
@@ -242,12 +232,15 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
     await page.goto("about:blank");
     await page.goto("./index.html#course");
     const course = page.locator("raft-course");
-    await runShipped(course);
+    await course
+      .locator("input[type=file]")
+      .setInputFiles({ name: FEW, mimeType: "application/json", buffer: Buffer.from(pinned(FEW)) });
+    await done(course);
     await expect(course.getByText(/^Ran in /)).toHaveText(where);
-    await expect(course.getByRole("status")).toHaveText("Done: 16 passed, 0 failed.");
+    await expect(course.getByRole("status")).toHaveText("Done: 1 passed, 0 failed.");
     // A row can be watched wherever it was run.
-    await course.getByRole("button", { name: "Watch crash-leader", exact: true }).click();
-    await expect(page.getByRole("button", { name: "Scenario: crash-leader" })).toBeVisible();
+    await course.getByRole("button", { name: "Watch few-messages", exact: true }).click();
+    await expect(page.getByRole("button", { name: "Scenario: few-messages" })).toBeVisible();
     await page.unroute("**/index.html");
     if (policy.startsWith("default-src")) {
       expect(complaints).toEqual([]);
@@ -259,51 +252,33 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
   );
 });
 
-test("a test file and a recording are opened like a scenario", async ({ sharedPage: page }) => {
-  const cluster = await openPage(page);
-  const open = (name: string, text: string) =>
-    cluster.locator("input[type=file]").setInputFiles({
-      name,
-      mimeType: "application/json",
-      buffer: Buffer.from(text),
-    });
-  await open(FEW, pinned(FEW));
-  await expect(cluster.getByRole("heading", { name: "A test file of the course" })).toBeVisible();
-  await expect(cluster.locator("raft-narration-panel")).toContainText("The leader crashes.");
+test("a table with other settings, on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 800 });
+  const { cluster, course } = await openCourse(page);
+  await course.getByRole("combobox", { name: "Reads" }).selectOption("log");
+  await drop(page, page.getByRole("heading", { name: "Raftarium" }), THREE);
+  await done(course);
 
-  const crash = { after_events: 0, at_us: 0, action: { crash: { replica: 2 } } };
-  const recording = { scenario: { title: "Kept" }, seed: 5, interventions: [crash] };
-  await open(
-    "kept.json",
-    JSON.stringify({ failure: null, end: { events: 9, at_us: 9, rest: null }, recording }),
-  );
-  await expect(cluster.getByRole("heading", { name: "Kept" })).toBeVisible();
-  await expect(cluster.getByLabel("Seed", { exact: true })).toHaveValue("5");
-  await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
-  // A recording cannot be replayed with another seed, so the seed box starts its scenario again.
-  await call(cluster, (element) => element.open(element.controller.source, 6));
-  await expect(cluster.getByRole("alert")).toContainText("the recording is of seed 5, not 6");
-  await openMenu(cluster, "Scenario:");
-  await cluster.getByLabel("Seed", { exact: true }).fill("6");
-  await cluster.getByLabel("Seed", { exact: true }).press("Enter");
-  await expect.poll(() => call(cluster, (element) => element.seed)).toBe(6);
-  await expect(cluster.getByRole("heading", { name: "Kept" })).toBeVisible();
-  await expect(cluster.getByRole("alert")).toHaveCount(0);
-});
-
-for (const colorScheme of ["light", "dark"] as const) {
-  test(`axe finds nothing wrong in the table, ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width: 360, height: 800 });
-    const { course } = await openCourse(page);
-    await course.getByRole("combobox", { name: "Reads" }).selectOption("log");
-    await drop(page, page.getByRole("heading", { name: "Raftarium" }), THREE);
-    await done(course);
-    await course.getByRole("button", { name: /^Watch storm, reads/ }).click();
-    await expect(course.locator("tr[aria-current]")).toHaveCount(1);
-    await toTable(page);
-    expect(await violations(page, { within: ["raft-course"] })).toEqual([]);
-    const width = await page.evaluate(() => document.documentElement.scrollWidth);
-    expect(width).toBeLessThanOrEqual(360);
+  await test.step("a row of the table opens with the score of its own settings", async () => {
+    const watch = page.getByRole("button", { name: "Watch few-messages, reads log" });
+    const cells = await course.locator("tr", { has: watch }).locator(".value").allTextContents();
+    await watch.click();
+    await press(cluster, "Go to the end");
+    await expectFigures(
+      cluster,
+      cells.map((text) => text.replace(" ms", "")),
+    );
+    await expect(page).toHaveURL(/#run\./);
   });
-}
+
+  await expect(course.locator("tr[aria-current]")).toHaveCount(1);
+  await toTable(page);
+  for (const colorScheme of ["light", "dark"] as const) {
+    await test.step(`axe finds nothing wrong in the table, ${colorScheme}`, async () => {
+      await page.emulateMedia({ colorScheme });
+      expect(await violations(page, { within: ["raft-course"] })).toEqual([]);
+      const width = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(width).toBeLessThanOrEqual(360);
+    });
+  }
+});
