@@ -78,77 +78,81 @@ async function saveHalfOfSheet(page: Page): Promise<string> {
   return save(page, "Save your work");
 }
 
-test("homework continues from its file", async ({ page }) => {
-  await imitateSafari(page);
+test("a student saves homework in a file", async ({ page }) => {
   const file = await saveHalfOfSheet(page);
-  await expect(warning(page)).toBeInViewport();
-  await loseStorage(page);
-  await enterNumber(page, "4711");
-  const code = page.getByLabel("Your code to hand in");
-  await expect(code).toHaveCount(0);
-  await choose(page, "Open saved work", file);
-  await expect(code).toHaveValue(JSON.parse(file).code);
 
-  // The browser keeps the opened solutions again.
-  await page.reload();
-  await button(page, "Next").click();
-  await crash(page, 1, 2);
-  await expect(page.getByText("2 of 2 tasks: 2 of 2 points")).toBeVisible();
+  await test.step("a damaged file of homework, or another student's, earns nothing", async () => {
+    await expect(warning(page)).toHaveCount(0);
+    const [[, code]] = JSON.parse(file).solutions;
+    const wrong = { unsolved: [1, code], "no task": [7, code], cut: [1, code.slice(0, 30)] };
+    for (const [name, solution] of Object.entries(wrong)) {
+      await choose(
+        page,
+        "Open saved work",
+        JSON.stringify({ homework: 1, solutions: [solution] }),
+        name,
+      );
+      await expect(page.getByText(`“${name}” has a solution that does not count`)).toBeVisible();
+    }
+    await choose(page, "Open saved work", "null");
+    await expect(page.getByText("is not a file of saved homework")).toBeVisible();
+    await expect(page.getByText("1 of 2 tasks: 1 of 2 points")).toBeVisible();
+
+    await button(page, "No. 4711").click();
+    await drop(page, file);
+    await expect(page.getByRole("alert")).toContainText("Enter your student number first");
+    await enterNumber(page, "4712");
+    await drop(page, file);
+    await expect(page.getByText("“dropped” has a solution that does not count")).toBeVisible();
+    await expect(page.getByLabel("Your code to hand in")).toHaveCount(0);
+  });
+
+  await test.step("homework continues from its file", async () => {
+    await imitateSafari(page);
+    await loseStorage(page);
+    await enterNumber(page, "4711");
+    const code = page.getByLabel("Your code to hand in");
+    await expect(code).toHaveCount(0);
+    await choose(page, "Open saved work", file);
+    await expect(code).toHaveValue(JSON.parse(file).code);
+    await expect(warning(page)).toBeInViewport();
+
+    // The browser keeps the opened solutions again.
+    await page.reload();
+    await button(page, "Next").click();
+    await crash(page, 1, 2);
+    await expect(page.getByText("2 of 2 tasks: 2 of 2 points")).toBeVisible();
+  });
 });
 
-test("a damaged file of homework, or another student's, earns nothing", async ({ page }) => {
-  const file = await saveHalfOfSheet(page);
-  await expect(warning(page)).toHaveCount(0);
-  const [[, code]] = JSON.parse(file).solutions;
-  const wrong = { unsolved: [1, code], "no task": [7, code], cut: [1, code.slice(0, 30)] };
-  for (const [name, solution] of Object.entries(wrong)) {
-    await choose(
-      page,
-      "Open saved work",
-      JSON.stringify({ homework: 1, solutions: [solution] }),
-      name,
-    );
-    await expect(page.getByText(`“${name}” has a solution that does not count`)).toBeVisible();
-  }
-  await choose(page, "Open saved work", "null");
-  await expect(page.getByText("is not a file of saved homework")).toBeVisible();
-  await expect(page.getByText("1 of 2 tasks: 1 of 2 points")).toBeVisible();
-
-  await button(page, "No. 4711").click();
-  await drop(page, file);
-  await expect(page.getByRole("alert")).toContainText("Enter your student number first");
-  await enterNumber(page, "4712");
-  await drop(page, file);
-  await expect(page.getByText("“dropped” has a solution that does not count")).toBeVisible();
-  await expect(page.getByLabel("Your code to hand in")).toHaveCount(0);
-});
-
-test("a replica's code returns from its file into the open stage", async ({ page }) => {
+test("in Safari, each other kind of work has its warning", async ({ page }) => {
   await imitateSafari(page);
-  await open(page, "elections", "// A week of work.");
-  await expect(warning(page)).toBeInViewport();
-  const file = await save(page, "Save a copy");
-  await loseStorage(page);
-  await expect(editor(page)).not.toContainText("A week of work.");
-  await choose(page, "Open a file", file);
-  await expect(editor(page)).toHaveText("// A week of work.");
-  await expect(page).toHaveURL(/#own.stage.elections$/);
-});
 
-test("the list of lessons warns beside the button that saves the progress", async ({ page }) => {
-  await imitateSafari(page);
-  await page.goto("./#learn.lessons");
-  await expect(page.getByRole("group").filter({ has: warning(page) })).toContainText("Save file");
-});
+  await test.step("a replica's code returns from its file into the open stage", async () => {
+    await open(page, "elections", "// A week of work.");
+    await expect(warning(page)).toBeInViewport();
+    const file = await save(page, "Save a copy");
+    await loseStorage(page);
+    await expect(editor(page)).not.toContainText("A week of work.");
+    await choose(page, "Open a file", file);
+    await expect(editor(page)).toHaveText("// A week of work.");
+    await expect(page).toHaveURL(/#own.stage.elections$/);
+  });
 
-test("the grader warns in the page, because iOS closes it without asking", async ({ page }) => {
-  const sample = (name: string) =>
-    readFileSync(
-      new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url),
-      "utf8",
-    );
-  await page.goto("./#teachers");
-  await choose(page, "Choose its file", sample("own-number.json"));
-  await choose(page, "Choose files", sample("moodle-worksheet.csv"), "worksheet.csv");
-  await expect(page.getByText("Your changes are lost when this page closes")).toBeVisible();
+  await test.step("the list of lessons warns beside the button that saves the progress", async () => {
+    await page.goto("./#learn.lessons");
+    await expect(page.getByRole("group").filter({ has: warning(page) })).toContainText("Save file");
+  });
+
+  await test.step("the grader warns in the page, because iOS closes it without asking", async () => {
+    const sample = (name: string) =>
+      readFileSync(
+        new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url),
+        "utf8",
+      );
+    await page.goto("./#teachers");
+    await choose(page, "Choose its file", sample("own-number.json"));
+    await choose(page, "Choose files", sample("moodle-worksheet.csv"), "worksheet.csv");
+    await expect(page.getByText("Your changes are lost when this page closes")).toBeVisible();
+  });
 });
