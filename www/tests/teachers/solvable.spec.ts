@@ -34,7 +34,7 @@ import { expect, test } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { type Learner, withLearner } from "../lessons/learner.js";
 import { listenersIn, textIn, textsIn } from "../rendered.js";
-import { generator, seeds } from "../wide.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
 
 const KEYS = ["x", "y", "a key"];
 const READ_INDEX = { read_index: { followers: false } };
@@ -336,7 +336,7 @@ test(
     const moves: Move[] = [];
     let doubted = 0;
     let count = 0;
-    for (const seed of seeds(16, 1)) {
+    for (const seed of seeds(EVERY_CASE ? 16 : 4, 1)) {
       const below = generator(seed);
       const teacher = new Teacher(learner, seed);
       if (seed % 4 === 0) {
