@@ -38,6 +38,13 @@ function withoutTags(markup: string): string {
   return text.replaceAll("&lt;", "<").replaceAll("&gt;", ">").trim();
 }
 
+/** Returns what a directive among an element's children renders. */
+function outputOf(directive: unknown): unknown {
+  const Directive = getDirectiveClass(directive);
+  const { values } = directive as DirectiveResult & { values: unknown[] };
+  return Directive && new Directive({ type: PartType.CHILD } as PartInfo).render(...values);
+}
+
 function markupOf(value: unknown): string {
   if (isTemplateResult(value) && "strings" in value) {
     return value.strings.reduce((markup, next, at) => {
@@ -46,14 +53,63 @@ function markupOf(value: unknown): string {
       return markup + (isInTag && typeof part === "object" ? "" : markupOf(part)) + next;
     });
   }
-  const Directive = getDirectiveClass(value);
-  if (Directive) {
-    const { values } = value as DirectiveResult & { values: unknown[] };
-    return markupOf(new Directive({ type: PartType.CHILD } as PartInfo).render(...values));
+  if (getDirectiveClass(value)) {
+    return markupOf(outputOf(value));
   }
   if (Array.isArray(value)) {
     return value.map(markupOf).join("");
   }
   const text = typeof value === "symbol" || typeof value === "function" ? "" : String(value ?? "");
   return text.replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+}
+
+/** An element of a template. */
+export interface Rendered {
+  readonly text: string;
+  /** The values that are bound in its tag or in a tag inside it, by names such as `?disabled` and `@click`. */
+  readonly bound: Readonly<Record<string, unknown>>;
+  /** Returns the elements inside it that have this tag name. */
+  readonly within: (tag: string) => Rendered[];
+}
+
+/** Returns the elements of a template that have this tag name. They must not contain each other. */
+export function elementsIn(template: unknown, tag: string): Rendered[] {
+  const values: unknown[] = [];
+  return elementsOf(markupOf(withNumberedBindings(template, values)), tag, values);
+}
+
+function elementsOf(markup: string, tag: string, values: readonly unknown[]): Rendered[] {
+  const element = new RegExp(`<${tag}\\b[^>]*>(.*?)</${tag}>`, "gs");
+  return Array.from(markup.matchAll(element), ([whole, inner = ""]) => {
+    const bindings = Array.from(whole.matchAll(/([\w.?@-]+)=#(\d+)#/g), ([, name, at]) => [
+      name,
+      values[Number(at)],
+    ]);
+    return {
+      text: withoutTags(inner),
+      // The outermost binding of a name takes precedence.
+      bound: Object.fromEntries(bindings.toReversed()),
+      within: (tag) => elementsOf(inner, tag, values),
+    };
+  });
+}
+
+/** Returns a copy of a template in which each bound attribute has its value's place in `values`. */
+function withNumberedBindings(value: unknown, values: unknown[]): unknown {
+  if (Array.isArray(value)) {
+    return value.map((item) => withNumberedBindings(item, values));
+  }
+  if (!(isTemplateResult(value) && "strings" in value)) {
+    return getDirectiveClass(value) ? withNumberedBindings(outputOf(value), values) : value;
+  }
+  const parts = value.values.map((part, at) => {
+    const before = value.strings.slice(0, at + 1).join("");
+    if (before.lastIndexOf("<") <= before.lastIndexOf(">")) {
+      return withNumberedBindings(part, values);
+    }
+    // A directive in a tag, such as `live`, has the value as its first argument.
+    values.push(getDirectiveClass(part) ? (part as { values: unknown[] }).values[0] : part);
+    return `#${values.length - 1}#`;
+  });
+  return { ...value, values: parts };
 }
