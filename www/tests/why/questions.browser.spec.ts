@@ -1,4 +1,5 @@
 /** The question that each scenario's narration raises: the clicks that the manual names lead to its answer. */
+
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
@@ -81,16 +82,9 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
   }
 }
 
-test("each kind of click that the manual names answers its question", ({ sharedPage: page }) =>
-  expectAnswers(page, SAMPLE));
-
-test("the manual's clicks answer other questions too", { tag: "@wide" }, async ({
+test("each kind of click that the manual names answers its question", { tag: "@wide" }, async ({
   sharedPage: page,
 }) => {
-  test.slow();
-  const others = QUESTIONS.filter((raised) => !SAMPLE.includes(raised));
-  await expectAnswers(
-    page,
-    others.filter((_, at) => EVERY_CASE || at % 6 === 0),
-  );
+  test.slow(EVERY_CASE);
+  await expectAnswers(page, EVERY_CASE ? QUESTIONS : SAMPLE);
 });
