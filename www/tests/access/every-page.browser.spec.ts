@@ -3,30 +3,22 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, nextFrames, ready, test } from "../cluster.js";
 import { openScreen } from "../lessons/lesson-screens.js";
+import { EVERY_CASE } from "../wide.js";
 import { violations } from "./axe.js";
+import { PAGES, titlePattern } from "./pages.js";
 
 const REPORT = fileURLToPath(
   new URL("../../../tests/saved/judged/old-answer.json", import.meta.url),
 );
 
-/** The address of each page, the start of its title, and the part that arrives last. */
-const PAGES = [
-  ["#learn", "Learn Raft", ".first-next"],
-  ["#learn.lesson-1.1.5", "Lesson 1", "raft-guide-bar form"],
-  ["#learn.lessons", "All lessons", "raft-lessons .big"],
-  ["#learn.exam", "Exam", "raft-lessons .big"],
-  ["#learn.rules", "Raft’s rules", "raft-lessons .big"],
-  ["#laboratory", "Laboratory", "raft-transport button"],
-  ["#teachers", "Grade homework", "raft-grading h3"],
-  ["#teachers.ready", "Ready exercises", "raft-ready button"],
-  ["#teachers.exercise", "Make an exercise", "raft-teachers a.button"],
-  ["#teachers.exam", "Exam results", "raft-class p"],
-  ["#story", "Write a story", "[data-do=live]"],
-  ["#own", "Your own Raft", "raft-own .room a"],
-  ["#own.stage.store", "Workbench", ".cm-content"],
-  ["#own.report", "Report", "raft-report canvas"],
-  ["#course", "CS3700's test files", "raft-course button"],
-] as const;
+/** The pages that are loaded unless every case runs. `arrangement/screens.browser.spec.ts` checks the others' titles. */
+const SAMPLE: readonly string[] = [
+  "#learn",
+  "#learn.lesson-1.1.5",
+  "#laboratory",
+  "#teachers",
+  "#own",
+];
 
 const CONTROLS =
   "a[href], button, input, select, textarea, summary, [contenteditable=true], [tabindex='0']";
@@ -74,11 +66,12 @@ async function missedByTab(page: Page): Promise<string[]> {
   );
 }
 
-test("after a reload, Tab reaches every control of each page, which has its own title", async ({
-  page,
-}) => {
+test("after a reload, Tab reaches every control of each page, which has its own title", {
+  tag: "@wide",
+}, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  for (const [at, [address, title, last]] of PAGES.entries()) {
+  const pages = PAGES.filter(([address]) => EVERY_CASE || SAMPLE.includes(address));
+  for (const [at, [address, title, last]] of pages.entries()) {
     // Another query makes the browser load the page again.
     await page.goto(`./?visit=${at}${address}`, { waitUntil: "networkidle" });
     if (title === "Report") {
@@ -86,7 +79,7 @@ test("after a reload, Tab reaches every control of each page, which has its own 
     }
     await page.locator(last).first().waitFor();
     await nextFrames(page, 2);
-    expect.soft(await page.title()).toMatch(new RegExp(`^${title} · (.+ · )?Raftarium$`));
+    expect.soft(await page.title()).toMatch(titlePattern(title));
     expect.soft(await missedByTab(page), title).toEqual([]);
   }
 });
@@ -107,30 +100,40 @@ test("in Chinese the titles are translated, and links to English pages say so", 
   await expect(page).toHaveTitle(/^实验室 · /);
 });
 
-test("the header's menu is so short that a phone shows all of it", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 640 });
-  await openScreen(page);
-  await page.getByLabel("Settings of the page").click();
-  const controls = page.locator("header details :is(a, button, input, select):visible");
-  await expect(controls).not.toHaveCount(0);
-  for (const control of await controls.all()) {
-    await expect(control).toBeInViewport({ ratio: 1 });
-  }
-});
-
-test("a control that disappears hands the focus on", async ({ page }) => {
+test("a newcomer gets from the opening to the laboratory", async ({ page }) => {
   const cluster = await openScreen(page);
-  await expect(page.getByRole("link", { name: "Manual" })).toBeInViewport();
-  await page.getByRole("link", { name: "Try it with five" }).press("Enter");
-  await expect(cluster.locator("raft-guide .big")).toBeFocused();
 
-  await page.setViewportSize({ width: 360, height: 640 });
-  await page.getByLabel("Settings of the page").click();
-  await page.getByRole("link", { name: "Laboratory" }).click();
-  await cluster.evaluate((element) => element.setAttribute("scenario", "no-such-scenario"));
-  await cluster.locator(".banner button").last().press("Enter");
-  await expect(cluster.locator(".banner")).toHaveCount(0);
-  await expect(cluster.locator(":focus")).not.toHaveCount(0);
+  await test.step("the header's menu is so short that a phone shows all of it", async () => {
+    await expect(page.getByRole("link", { name: "Manual" })).toBeInViewport();
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.getByLabel("Settings of the page").click();
+    const controls = page.locator("header details :is(a, button, input, select):visible");
+    await expect(controls).not.toHaveCount(0);
+    for (const control of await controls.all()) {
+      await expect(control).toBeInViewport({ ratio: 1 });
+    }
+    await page.keyboard.press("Escape");
+    await page.setViewportSize({ width: 1280, height: 800 });
+  });
+
+  await test.step("a click on the opening's task crashes the computer", async () => {
+    await expect(page.locator(".first-lost")).toBeHidden();
+    await page.locator(".first-task").click();
+    await expect(page.locator(".first-lost")).toBeVisible();
+  });
+
+  await test.step("a control that disappears hands the focus on", async () => {
+    await page.getByRole("link", { name: "Try it with five" }).press("Enter");
+    await expect(cluster.locator("raft-guide .big")).toBeFocused();
+
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.getByLabel("Settings of the page").click();
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await cluster.evaluate((element) => element.setAttribute("scenario", "no-such-scenario"));
+    await cluster.locator(".banner button").last().press("Enter");
+    await expect(cluster.locator(".banner")).toHaveCount(0);
+    await expect(cluster.locator(":focus")).not.toHaveCount(0);
+  });
 });
 
 test("the frame has a heading and a landmark", async ({ page }) => {

@@ -3,7 +3,8 @@
  * pixels at most a quarter. A flash is a pair of opposite changes of the relative luminance by a tenth or
  * more, the darker side of which is below 0.8.
  */
-import { call, expect, leaderOf, openPage, speedUp, test } from "../cluster.js";
+import { call, expect, goTo, openPage, speedUp, test } from "../cluster.js";
+import { EVERY_CASE } from "../wide.js";
 
 test.use({ everyFrame: true });
 
@@ -12,7 +13,7 @@ const AREA_MAX = (341 * 256) / 4;
 const STEP = 4;
 const FRAMES = 72;
 
-test("however fast time runs, nothing on the stage flashes", async ({ page }) => {
+test("however fast time runs, nothing on the stage flashes", { tag: "@wide" }, async ({ page }) => {
   const busy = {
     replicas: 5,
     seed: 3,
@@ -21,16 +22,16 @@ test("however fast time runs, nothing on the stage flashes", async ({ page }) =>
   // Sixty frames a second, however busy this machine is.
   await page.clock.install();
   const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(busy))}`);
-  await speedUp(cluster, 10);
-  await leaderOf(cluster);
+  await goTo(cluster, 1_000_000);
   // Pause far enough ahead that even a busy machine has not reached that time.
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 30_000);
   await call(cluster, (element) => {
     const root = element.shadowRoot?.querySelector("raft-stage")?.shadowRoot;
     Object.assign(window, { canvases: [...(root?.querySelectorAll("canvas") ?? [])] });
+    element.play();
   });
   const nowUs = () => call(cluster, ({ simulation }) => simulation?.nowUs ?? 0);
-  for (const speed of [1, 10, 100]) {
+  for (const speed of EVERY_CASE ? [1, 10, 100] : [10]) {
     await speedUp(cluster, speed);
     await page.evaluate(() => Object.assign(window, { looks: [] }));
     const beganUs = await nowUs();

@@ -23,47 +23,46 @@ test("“Undo” keeps the focus when nothing is left to undo", async ({ sharedP
   await expect(undo).toBeFocused();
 });
 
-test("the focus survives another width, also behind a dialog", async ({ sharedPage: page }) => {
-  const cluster = await embed(page, "window");
-  await button(cluster, "Explain").focus();
-  await page.setViewportSize(SIZES.frame);
-  await expect(button(cluster, "More controls")).toBeVisible();
-  await expectFocusIn(cluster);
-
-  await use(cluster, "Help");
-  await expect(cluster.getByRole("dialog")).toBeVisible();
-  await page.setViewportSize(SIZES.window);
-  await expect(button(cluster, "More controls")).toBeHidden();
-  await page.keyboard.press("Escape");
-  await expectFocusIn(cluster);
-});
-
-test("the focus survives “Replay”, but a reader may leave the cluster", async ({
+test("an embedded cluster keeps the focus, unless the reader leaves it", async ({
   sharedPage: page,
 }) => {
   const cluster = await embed(page, "window");
-  await button(cluster, "Put").click();
-  await goTo(cluster, 700_000);
-  const replay = button(cluster, /^Replay/);
-  await replay.focus();
-  await goTo(cluster, 400_000);
-  await expect(replay).toBeHidden();
-  await expectFocusIn(cluster);
 
-  await button(cluster, "Explain").focus();
-  await button(cluster, "Explain").blur();
-  await nextFrames(page, 4);
-  expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
-});
+  await test.step("the focus survives another width, also behind a dialog", async () => {
+    await button(cluster, "Explain").focus();
+    await page.setViewportSize(SIZES.frame);
+    await expect(button(cluster, "More controls")).toBeVisible();
+    await expectFocusIn(cluster);
 
-test("a press beside the cluster closes its menu, and leaves the focus to the page", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "window");
-  await cluster.evaluate((element) => element.insertAdjacentHTML("beforebegin", "<p>Beside</p>"));
-  await clickOnStage(cluster, 1);
-  await expect(cluster.getByRole("menuitem").first()).toBeVisible();
-  await page.getByText("Beside").click();
-  await nextFrames(page, 4);
-  expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
+    await use(cluster, "Help");
+    await expect(cluster.getByRole("dialog")).toBeVisible();
+    await page.setViewportSize(SIZES.window);
+    await expect(button(cluster, "More controls")).toBeHidden();
+    await page.keyboard.press("Escape");
+    await expectFocusIn(cluster);
+  });
+
+  await test.step("the focus survives “Replay”, but a reader may leave the cluster", async () => {
+    await button(cluster, "Put").click();
+    await goTo(cluster, 700_000);
+    const replay = button(cluster, /^Replay/);
+    await replay.focus();
+    await goTo(cluster, 400_000);
+    await expect(replay).toBeHidden();
+    await expectFocusIn(cluster);
+
+    await button(cluster, "Explain").focus();
+    await button(cluster, "Explain").blur();
+    await nextFrames(page, 4);
+    expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
+  });
+
+  await test.step("a press beside the cluster closes its menu, and leaves the focus to the page", async () => {
+    await cluster.evaluate((element) => element.insertAdjacentHTML("beforebegin", "<p>Beside</p>"));
+    await clickOnStage(cluster, 1);
+    await expect(cluster.getByRole("menuitem").first()).toBeVisible();
+    await page.getByText("Beside").click();
+    await nextFrames(page, 4);
+    expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
+  });
 });

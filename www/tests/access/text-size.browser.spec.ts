@@ -15,6 +15,7 @@ async function useTallFont(cluster: Locator, sizeAdjust = "100%"): Promise<void>
     async (element, { base64, sizeAdjust }) => {
       const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
       const metrics = { ascentOverride: "130%", descentOverride: "70%", sizeAdjust };
+      document.fonts.clear();
       document.fonts.add(await new FontFace("Tall", bytes, metrics).load());
       element.style.setProperty("--raft-font", "Tall");
     },
@@ -68,58 +69,61 @@ test("the browser under test has only the pinned fonts", async ({ page, context 
   expect(Object.fromEntries(await Promise.all(used))).toEqual(expected);
 });
 
-test("on a phone a tall font does not make the status line scroll", async ({ page }) => {
-  await page.setViewportSize(PHONE);
+test("the keyboard reaches all of a long text", async ({ page }) => {
   const cluster = await openPage(page);
-  await useTallFont(cluster);
-  await goTo(cluster, 300_000);
-  const status = cluster.locator("p.status");
-  await expect(status).toHaveText(/^At 0\.300 s/);
-  expect(await hiddenPixels(status), "the font sticks out of its line").toBeGreaterThan(0);
-  expect(await unreachable(page)).toEqual([]);
-  await expect(status).toHaveAttribute("tabindex", "-1");
-});
-
-test("a long status is a tab stop, and keeps the focus when a short one follows", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page);
-  await goTo(cluster, 300_000);
-  const status = cluster.locator("p.status");
-  await expect(status).toHaveAttribute("tabindex", "-1");
-  await call(cluster, (element) => {
-    element.say("A long sentence. ".repeat(60));
-  });
-  await expectKeysToScroll(status);
-  await call(cluster, (element) => {
-    element.say("A short one.");
-  });
-  await expect(status).toHaveAttribute("tabindex", "-1");
-  await expect(status).toBeFocused();
-});
-
-test("a long answer and a wide font leave no text out of the keyboard's reach", async ({
-  page,
-}) => {
-  const cluster = await openPage(page, "?scenario=replicated-put");
-  await speedUp(cluster);
-  await useTallFont(cluster, "150%");
-  await send(cluster, "put", { key: "x", value: "long ".repeat(50) });
   await call(cluster, (element) => element.pause());
-  await expectKeysToScroll(cluster.locator("raft-client-form output"));
-  await expect.poll(() => unreachable(page)).toEqual([]);
-  await page.setViewportSize(PHONE);
-  await expect.poll(() => unreachable(page)).toEqual([]);
-});
+  const status = cluster.locator("p.status");
 
-test("on a phone the keyboard scrolls a step of the guide that is too long", async ({ page }) => {
-  await page.setViewportSize(PHONE);
-  const cluster = await openPage(page, "#learn.agreement.1");
-  const guide = cluster.locator("raft-guide");
-  await expect(guide.getByRole("button", { name: "Next" })).toBeVisible();
-  await useTallFont(cluster, "200%");
-  await expect(guide.getByText("More ↓")).toBeInViewport();
-  await guide.getByRole("button", { name: "Next" }).press("PageDown");
-  await expect.poll(() => guide.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  await expect.poll(() => unreachable(page)).toEqual([]);
+  await test.step("on a phone a tall font does not make the status line scroll", async () => {
+    await page.setViewportSize(PHONE);
+    await useTallFont(cluster);
+    await goTo(cluster, 300_000);
+    await expect(status).toHaveText(/^At 0\.300 s/);
+    expect(await hiddenPixels(status), "the font sticks out of its line").toBeGreaterThan(0);
+    expect(await unreachable(page)).toEqual([]);
+    await expect(status).toHaveAttribute("tabindex", "-1");
+  });
+
+  await test.step("a long status is a tab stop, and keeps the focus when a short one follows", async () => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await call(cluster, ({ style }) => style.removeProperty("--raft-font"));
+    await expect(status).toHaveAttribute("tabindex", "-1");
+    await call(cluster, (element) => {
+      element.say("A long sentence. ".repeat(60));
+    });
+    await expectKeysToScroll(status);
+    await call(cluster, (element) => {
+      element.say("A short one.");
+    });
+    await expect(status).toHaveAttribute("tabindex", "-1");
+    await expect(status).toBeFocused();
+  });
+
+  await test.step("a long answer and a wide font leave no text out of the keyboard's reach", async () => {
+    await speedUp(cluster);
+    await call(cluster, (element) => {
+      element.open("replicated-put");
+      element.play();
+    });
+    await useTallFont(cluster, "150%");
+    await send(cluster, "put", { key: "x", value: "long ".repeat(50) });
+    await call(cluster, (element) => element.pause());
+    await expectKeysToScroll(cluster.locator("raft-client-form output"));
+    await expect.poll(() => unreachable(page)).toEqual([]);
+    await page.setViewportSize(PHONE);
+    await expect.poll(() => unreachable(page)).toEqual([]);
+  });
+
+  await test.step("on a phone the keyboard scrolls a step of the guide that is too long", async () => {
+    await page.evaluate(() => {
+      location.hash = "#learn.agreement.1";
+    });
+    const guide = cluster.locator("raft-guide");
+    await expect(guide.getByRole("button", { name: "Next" })).toBeVisible();
+    await useTallFont(cluster, "200%");
+    await expect(guide.getByText("More ↓")).toBeInViewport();
+    await guide.getByRole("button", { name: "Next" }).press("PageDown");
+    await expect.poll(() => guide.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+    await expect.poll(() => unreachable(page)).toEqual([]);
+  });
 });

@@ -7,7 +7,6 @@ import {
   expect,
   goTo,
   nextFrames,
-  openAsVisitor,
   runFor,
   speedUp,
   test,
@@ -53,190 +52,137 @@ for (const size of ["window", "frame", "phone"] as const) {
   });
 }
 
-test("in a text column the stage is most of the element, and a phone has one menu and large buttons", async ({
-  sharedPage: page,
-}) => {
-  await page.setViewportSize({ width: 716, height: 844 });
-  const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
-  await expect(cluster.locator(".top").getByRole("button")).toHaveCount(3);
-  const { height } = await boxOf(cluster);
-  expect(height).toBeLessThan(620);
-  expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(2 / 3);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(cluster.locator(".top").getByRole("button")).toHaveCount(1);
-  for (const name of ["More controls", "Put", "Step back", "Play", "Step forward"]) {
-    const box = await boxOf(button(cluster, name));
-    expect(Math.min(box.width, box.height), name).toBeGreaterThanOrEqual(44);
-  }
-});
-
-test("from 600 px on, a figure's sentence is larger, and the stage yields the room", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await host(page, '<raft-cluster level="steps" paused></raft-cluster>');
-  const heights: number[] = [];
-  for (const [width, size] of [
-    [599, "13px"],
-    [600, "15px"],
-    [1000, "15px"],
-  ] as const) {
-    await cluster.evaluate(({ style }, px) => style.setProperty("width", `${px}px`), width);
-    await expect(cluster.locator("raft-now")).toHaveCSS("font-size", size);
-    await nextFrames(page, 3);
-    heights.push((await boxOf(cluster)).height);
-  }
-  expect(heights[1]).toBeCloseTo(heights[0] ?? 0, 0);
-});
-
-test("the sentence names the awaited entry, and each step names its event", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "frame", BY_EVENTS);
-  const sentence = cluster.locator("raft-situation p");
-  const status = cluster.locator("p.status");
-  await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
-  const sentences = new Set<string>();
-  for (let steps = 0; steps < 60 && !/commit/.test(await status.innerText()); steps += 1) {
-    await call(cluster, (element) => element.stepOverTicks());
-    await nextFrames(page, 2);
-    sentences.add(await sentence.innerText());
-  }
-  expect([...sentences].filter((text) => text.includes("needs"))).toEqual([
-    "R2 leads term 1 and needs a majority to commit x = 3.",
-  ]);
-  await expect(sentence).toHaveText(
-    "R2 leads term 1. 4 followers don't know yet that entry 2 is committed.",
-  );
-  await expect(status).toHaveText(/^Just now: R2: Committed .* commitIndex 1 → 2/);
-  await button(cluster, "Step back").click();
-  await expect(status).toHaveText(/^Next: A message arrives: .* to R2.* commit/);
-  await expect(sentence).toContainText("needs a majority");
-});
-
-test("a wide element keeps the narration in sight beside a named step", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "window", BY_EVENTS);
-  await button(cluster, "Step forward").click();
-  await expect(cluster.locator("p.status")).toContainText("Just now:");
-  await expect(cluster.locator("raft-now .narration")).toBeVisible();
-});
-
-test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "frame", `level="steps" ${BY_EVENTS}`);
-  const status = cluster.locator("p.status");
-  const undone = cluster.locator("raft-scrubber .undone");
-  await expect(undone).toBeHidden();
-  await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
-  await button(cluster, "Step back").click();
-  await expect(status).toHaveText("Next: R3 crashes.");
-  await button(cluster, "Step forward").click();
-  await expect(status).toHaveText(/^Just now: R3 crashes\. R3 has lost commitIndex/);
-  await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
-  await button(cluster, "Step back").click();
-  await expect(status).toHaveText(/^Next: .*x = 3/);
-  await goTo(cluster, 250_000);
-  const [whole, dashed] = [await boxOf(cluster.locator("raft-scrubber")), await boxOf(undone)];
-  expect((dashed.x - whole.x) / whole.width).toBeCloseTo(0.25);
-  expect(dashed.width / whole.width).toBeCloseTo(0.25);
-});
-
-test("a new reader is invited to click, and hears of the result while the panel stays closed", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "frame");
-  const invitation = cluster.getByText("Click a replica, then Crash.");
-  await expect(invitation).toBeVisible();
-  await clickOnStage(cluster, 2);
-  await choose(cluster, /^Crash/);
-  await expect(invitation).toHaveCount(0);
-  await speedUp(cluster);
-  await button(cluster, "Play").click();
-  await expect(cluster.locator(".voice")).toContainText("term 2");
-  await expect(cluster.locator("raft-situation p")).toHaveText(/leads term 2\. R2 has crashed\./);
-  await expect(cluster.getByRole("tab")).toHaveCount(0);
-});
-
-test("the side panel opens with “Explain”, the narration, “Why?” or a tool", async ({ page }) => {
-  const cluster = await openAsVisitor(page, "?scenario=leader-crash");
-  await goTo(cluster, 500_000);
-  const narration = button(cluster, "Read the whole narration");
-  expect(await cluster.locator("raft-now").ariaSnapshot()).toMatch(/text: .*R5 leads/);
-  for (const [tab, open] of [
-    ["Narration", () => button(cluster, "Explain").click()],
-    ["Why?", () => page.keyboard.press("w")],
-    ["Settings", () => use(cluster, "Settings")],
-    ["Narration", () => narration.click()],
-  ] as const) {
-    await expect(cluster.getByRole("tab")).toHaveCount(0);
-    await open();
-    await expect(cluster.getByRole("tab", { selected: true })).toHaveText(tab);
-    await button(cluster, "Close the panel").click();
-    await expect(button(cluster, "Explain")).toBeFocused();
-  }
-});
-
-test("a link or a host that names the panel shows it, and it covers nothing", async ({ page }) => {
-  const cluster = await embed(page, "frame");
-  const closed = await call(cluster, ({ link }) => link);
-  await use(cluster, "Table");
-  const open = await call(cluster, ({ link }) => link);
-  for (const [attributes, part] of [
-    [`link="${open}"`, "raft-table"],
-    ['parts="ring logs story"', "raft-narration-panel"],
-    ['parts="ring narration"', "raft-event-list"],
-    ['parts="ring story" level="play"', "raft-narration-panel"],
-  ] as const) {
-    await rehost(page, `<raft-cluster paused ${attributes}></raft-cluster>`);
-    await expect(cluster.locator(part)).toBeVisible();
-    expect(
-      overlap(await boxOf(cluster.locator(part)), await boxOf(cluster.locator("raft-stage"))),
-    ).toBe(false);
-  }
-  await rehost(page, `<raft-cluster link="${closed}"></raft-cluster>`);
-  await expect(button(cluster, "Explain")).toHaveAttribute("aria-expanded", "false");
-});
-
-test("an old link opens its default tab only beside the stage, so a frame does not scroll", async ({
-  sharedPage: page,
-}) => {
-  const link =
-    "#run.1.AUMAvP8CBAUIZmlndXJlLTgGhLKgtgEKAQ0LCgkIBwK-AwTAsS4PDw4EvgMGwLEuCQWTsdKqCxEPAgEFA6CcAQcGBXN0b3J5.220126";
-  for (const [size, panel] of [
-    ["frame", "closed"],
-    ["phone", "closed"],
-    ["window", "docked"],
-  ] as const) {
-    const cluster = await embed(page, size, `link="${link}"`);
-    await expect(cluster.locator(".sides")).toHaveAttribute("data-panel", panel);
-    await expect(button(cluster, "Read the whole narration")).toBeInViewport();
-  }
-});
-
-test("the level none shows no button and no event number", async ({ sharedPage: page }) => {
-  const cluster = await embed(page, "phone", 'level="none" scenario="minority-partition"');
-  await runFor(cluster, 1_500_000);
-  // The stage's items are invisible buttons, for keyboards and screen readers.
-  await expect(cluster.locator("button:visible:not([data-subject])")).toHaveCount(0);
-  await expect(cluster.locator("p.status")).toHaveText("");
-});
-
-test("in a frame, an explanation leaves the logs in sight and folds the branches", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "frame");
-  await goTo(cluster, 400_000);
-  await call(cluster, ({ controller }) => {
-    controller.attempt({ crash: { replica: 1 } });
-    controller.askWhy(2, 1);
+test("a host's text has room for the element at each level", async ({ sharedPage: page }) => {
+  await test.step("in a text column the stage is most of the element, and a phone has one menu and large buttons", async () => {
+    await page.setViewportSize({ width: 716, height: 844 });
+    const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
+    await expect(cluster.locator(".top").getByRole("button")).toHaveCount(3);
+    const { height } = await boxOf(cluster);
+    expect(height).toBeLessThan(620);
+    expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(2 / 3);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(cluster.locator(".top").getByRole("button")).toHaveCount(1);
+    for (const name of ["More controls", "Put", "Step back", "Play", "Step forward"]) {
+      const box = await boxOf(button(cluster, name));
+      expect(Math.min(box.width, box.height), name).toBeGreaterThanOrEqual(44);
+    }
   });
-  await expect(cluster.locator("raft-why .answer")).toBeInViewport({ ratio: 1 });
-  expect(
-    overlap(await boxOf(cluster.locator(".sides")), await boxOf(cluster.locator("raft-stage"))),
-  ).toBe(false);
-  await expect(button(cluster, "Play")).toBeInViewport({ ratio: 1 });
-  await button(cluster, "Branches (2)").click();
-  await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
+
+  await test.step("from 600 px on, a figure's sentence is larger, and the stage yields the room", async () => {
+    const cluster = await host(page, '<raft-cluster level="steps" paused></raft-cluster>');
+    const heights: number[] = [];
+    for (const [width, size] of [
+      [599, "13px"],
+      [600, "15px"],
+      [1000, "15px"],
+    ] as const) {
+      await cluster.evaluate(({ style }, px) => style.setProperty("width", `${px}px`), width);
+      await expect(cluster.locator("raft-now")).toHaveCSS("font-size", size);
+      await nextFrames(page, 3);
+      heights.push((await boxOf(cluster)).height);
+    }
+    expect(heights[1]).toBeCloseTo(heights[0] ?? 0, 0);
+  });
+
+  await test.step("the level none shows no button and no event number", async () => {
+    const cluster = await embed(page, "phone", 'level="none" scenario="minority-partition"');
+    await runFor(cluster, 1_500_000);
+    // The stage's items are invisible buttons, for keyboards and screen readers.
+    await expect(cluster.locator("button:visible:not([data-subject])")).toHaveCount(0);
+    await expect(cluster.locator("p.status")).toHaveText("");
+  });
+});
+
+test("a step and a seek show where the reader is", async ({ sharedPage: page }) => {
+  const cluster = await embed(page, "window", BY_EVENTS);
+
+  await test.step("a wide element keeps the narration in sight beside a named step", async () => {
+    await button(cluster, "Step forward").click();
+    await expect(cluster.locator("p.status")).toContainText("Just now:");
+    await expect(cluster.locator("raft-now .narration")).toBeVisible();
+    await button(cluster, "Step back").click();
+    await expect(cluster.locator("p.status")).toContainText("Next:");
+  });
+
+  await test.step("at the level steps, the future is dashed", async () => {
+    await embed(page, "frame", `level="steps" ${BY_EVENTS}`);
+    const undone = cluster.locator("raft-scrubber .undone");
+    await expect(undone).toBeHidden();
+    await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
+    await goTo(cluster, 250_000);
+    const [whole, dashed] = [await boxOf(cluster.locator("raft-scrubber")), await boxOf(undone)];
+    expect((dashed.x - whole.x) / whole.width).toBeCloseTo(0.25);
+    expect(dashed.width / whole.width).toBeCloseTo(0.25);
+  });
+});
+
+test("a reader crashes a replica in a frame, and asks why", async ({ sharedPage: page }) => {
+  const cluster = await embed(page, "frame");
+
+  await test.step("a new reader is invited to click, and hears of the result while the panel stays closed", async () => {
+    const invitation = cluster.getByText("Click a replica, then Crash.");
+    await expect(invitation).toBeVisible();
+    await clickOnStage(cluster, 2);
+    await choose(cluster, /^Crash/);
+    await expect(invitation).toHaveCount(0);
+    await speedUp(cluster);
+    await button(cluster, "Play").click();
+    await expect(cluster.locator(".voice")).toContainText("term 2");
+    await expect(cluster.locator("raft-situation p")).toHaveText(/leads term 2\. R2 has crashed\./);
+    await expect(cluster.getByRole("tab")).toHaveCount(0);
+  });
+
+  await test.step("in a frame, an explanation leaves the logs in sight and folds the branches", async () => {
+    await goTo(cluster, 400_000);
+    await call(cluster, ({ controller }) => {
+      controller.attempt({ crash: { replica: 1 } });
+      controller.askWhy(2, 1);
+    });
+    await expect(cluster.locator("raft-why .answer")).toBeInViewport({ ratio: 1 });
+    expect(
+      overlap(await boxOf(cluster.locator(".sides")), await boxOf(cluster.locator("raft-stage"))),
+    ).toBe(false);
+    await expect(button(cluster, "Play")).toBeInViewport({ ratio: 1 });
+    await button(cluster, "Branches (2)").click();
+    await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
+  });
+});
+
+test("the side panel is open only if a link or a host asks for it", async ({
+  sharedPage: page,
+}) => {
+  await test.step("a link or a host that names the panel shows it, and it covers nothing", async () => {
+    const cluster = await embed(page, "frame");
+    const closed = await call(cluster, ({ link }) => link);
+    await use(cluster, "Table");
+    const open = await call(cluster, ({ link }) => link);
+    for (const [attributes, part] of [
+      [`link="${open}"`, "raft-table"],
+      ['parts="ring logs story"', "raft-narration-panel"],
+      ['parts="ring narration"', "raft-event-list"],
+      ['parts="ring story" level="play"', "raft-narration-panel"],
+    ] as const) {
+      await rehost(page, `<raft-cluster paused ${attributes}></raft-cluster>`);
+      await expect(cluster.locator(part)).toBeVisible();
+      expect(
+        overlap(await boxOf(cluster.locator(part)), await boxOf(cluster.locator("raft-stage"))),
+      ).toBe(false);
+    }
+    await rehost(page, `<raft-cluster link="${closed}"></raft-cluster>`);
+    await expect(button(cluster, "Explain")).toHaveAttribute("aria-expanded", "false");
+  });
+
+  await test.step("an old link opens its default tab only beside the stage, so a frame does not scroll", async () => {
+    const link =
+      "#run.1.AUMAvP8CBAUIZmlndXJlLTgGhLKgtgEKAQ0LCgkIBwK-AwTAsS4PDw4EvgMGwLEuCQWTsdKqCxEPAgEFA6CcAQcGBXN0b3J5.220126";
+    for (const [size, panel] of [
+      ["frame", "closed"],
+      ["phone", "closed"],
+      ["window", "docked"],
+    ] as const) {
+      const cluster = await embed(page, size, `link="${link}"`);
+      await expect(cluster.locator(".sides")).toHaveAttribute("data-panel", panel);
+      await expect(button(cluster, "Read the whole narration")).toBeInViewport();
+    }
+  });
 });

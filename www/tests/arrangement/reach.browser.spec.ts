@@ -5,6 +5,7 @@ import { REACH } from "../../src/cluster/stage/menu/placing.js";
 import { call, expect, goTo, showAllActions, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { MENUS, MORE, opener, openMenu } from "../menus.mjs";
+import { EVERY_SIZE } from "../wide.js";
 import { button, embed } from "./embed.js";
 
 const ITEMS_MAX = 12;
@@ -55,10 +56,13 @@ async function distance(one: Locator, other: Locator): Promise<number> {
   );
 }
 
-for (const size of ["window", "frame", "phone"] as const) {
-  test(`in a ${size}, every menu opens at what was pressed, and shows at most twelve items`, async ({
-    sharedPage: page,
-  }) => {
+// A window has a button for each menu, and a phone has one for all. A frame has some of each.
+const SIZES = EVERY_SIZE ? (["window", "phone", "frame"] as const) : (["window", "phone"] as const);
+
+for (const [turn, size] of SIZES.entries()) {
+  test(`in a ${size}, every menu opens at what was pressed, and shows at most twelve items`, {
+    tag: "@wide",
+  }, async ({ sharedPage: page }) => {
     const cluster = await embed(page, size, "instruments");
     await page.waitForFunction(() => customElements.get("raft-scenarios") !== undefined);
     const reached: Awaited<ReturnType<typeof walk>> = [];
@@ -86,7 +90,8 @@ for (const size of ["window", "frame", "phone"] as const) {
     );
 
     const menu = cluster.locator("raft-action-menu");
-    for (const name of ["replica 1", "replica 2", "replica 4", "link", "client"]) {
+    const subjects = ["replica 1", "replica 2", "replica 4", "link", "client"];
+    for (const name of subjects.filter((_, at) => EVERY_SIZE || at % 2 !== turn)) {
       const subject = cluster.locator(`[data-subject^="${name}"]`).first();
       await subject.press("Enter");
       do {
@@ -123,21 +128,21 @@ test("long lists have pages: a client's 51 replicas, and the results of a search
   await expect(cluster.getByRole("menuitem", { name: "to R37" })).toBeFocused();
 });
 
-test("on a phone, two presses show a branch's buttons", async ({ sharedPage: page }) => {
+test("on a phone, one menu has the speed and the branches", async ({ sharedPage: page }) => {
   const cluster = await embed(page, "phone");
-  await expect(button(await openMenu(cluster, MORE), "Branches")).toHaveCount(0);
-  await goTo(cluster, 285_000);
-  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
-  await button(await openMenu(cluster, MORE), "Branches").click();
-  await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
-  await expect(button(cluster, "Rename")).toBeInViewport();
-});
 
-test("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "phone");
-  expect(await call(cluster, ({ speed }) => speed)).toBe(0.1);
-  await (await openMenu(cluster, MORE)).getByRole("slider").press("ArrowRight");
-  expect(await call(cluster, ({ speed }) => speed)).toBe(0.2);
+  await test.step("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async () => {
+    expect(await call(cluster, ({ speed }) => speed)).toBe(0.1);
+    await (await openMenu(cluster, MORE)).getByRole("slider").press("ArrowRight");
+    expect(await call(cluster, ({ speed }) => speed)).toBe(0.2);
+  });
+
+  await test.step("two presses show a branch's buttons", async () => {
+    await expect(button(await openMenu(cluster, MORE), "Branches")).toHaveCount(0);
+    await goTo(cluster, 285_000);
+    await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+    await button(await openMenu(cluster, MORE), "Branches").click();
+    await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
+    await expect(button(cluster, "Rename")).toBeInViewport();
+  });
 });

@@ -1,8 +1,10 @@
 /** Every kind of screen of the site fills its window, and keeps its controls within reach. */
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
+import { PAGES, titlePattern } from "../access/pages.js";
 import { expect, nextFrames, test } from "../cluster.js";
 import { MORE, opener, openPanel, use } from "../menus.mjs";
+import { EVERY_SIZE } from "../wide.js";
 import { blankBandIn, obstaclesIn } from "./layout-faults.js";
 
 const REPORT = fileURLToPath(
@@ -111,19 +113,31 @@ test("a low phone on its side shows the sentence, the cluster and the controls t
   }
 });
 
-for (const [width, height] of [
-  [1280, 800],
-  [375, 667],
-  [740, 360],
-] as const) {
-  test(`at ${width}×${height}, no screen has a blank band, a covered control or sideways scrolling`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
+const SIZES = [
+  { width: 375, height: 667 },
+  { width: 740, height: 360 },
+  { width: 1280, height: 800 },
+];
+
+// In the sample, the screens take the sizes in turns.
+for (const sizes of EVERY_SIZE ? SIZES.map((size) => [size]) : [SIZES]) {
+  const named = sizes.map(({ width, height }) => `${width}×${height}`).join(", ");
+  test(`at ${named}, no screen has a blank band, a covered control or sideways scrolling`, {
+    tag: "@wide",
+  }, async ({ page }) => {
+    let turn = 0;
+    const takeNextSize = async () => {
+      const size = sizes[turn % sizes.length] as (typeof sizes)[number];
+      turn += 1;
+      await page.setViewportSize(size);
+      return size;
+    };
+    let size = await takeNextSize();
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("./");
     for (const { name, address, reach, last, inSight = [] } of SCREENS) {
       if (address) {
+        size = await takeNextSize();
         await page.evaluate((address) => {
           location.hash = address;
           scrollTo(0, 0);
@@ -132,11 +146,18 @@ for (const [width, height] of [
       await reach?.(page);
       await page.locator(`${last}:visible`).first().waitFor();
       await nextFrames(page, 3);
+      const [, title] = PAGES.find(([known]) => known === address) ?? [];
+      if (title) {
+        await expect.soft(page).toHaveTitle(titlePattern(title));
+      }
+      const where = `${name} at ${size.width}×${size.height}`;
       const all = page.locator("*");
-      expect.soft((await all.evaluateAll(blankBandIn)) / height, name).toBeLessThan(BLANK_MAX);
-      expect.soft(await all.evaluateAll(obstaclesIn), name).toEqual([]);
+      expect
+        .soft((await all.evaluateAll(blankBandIn)) / size.height, where)
+        .toBeLessThan(BLANK_MAX);
+      expect.soft(await all.evaluateAll(obstaclesIn), where).toEqual([]);
       for (const part of inSight) {
-        await expect.soft(page.locator(part), `${name}: ${part}`).toBeInViewport({ ratio: 0.99 });
+        await expect.soft(page.locator(part), `${where}: ${part}`).toBeInViewport({ ratio: 0.99 });
       }
     }
   });
