@@ -173,7 +173,7 @@ test(
       73, // A winner stops leading before the next caption.
       618_354_608, // A winner is crashed at the moment of its victory.
     ];
-    for (const seed of [...seeds(EVERY_CASE ? 300 : 20, 1), ...pinned]) {
+    for (const seed of [...seeds(EVERY_CASE ? 300 : 6, 1), ...pinned]) {
       checkRandomRun(learner, seed);
     }
   }),

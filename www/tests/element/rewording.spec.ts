@@ -1,66 +1,19 @@
 /** A gallery figure keeps its player when its author changes it in “Embed”. These tests need no browser. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { type Attributes, type Embedding, snippet } from "../../src/base/text/snippets.js";
+import type { Attributes } from "../../src/base/text/snippets.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import { Embeddings } from "../../src/cluster/captions/embeddings.js";
 import { reopen, revise } from "../../src/cluster/captions/revise.js";
-import { Work } from "../../src/cluster/captions/work.js";
 import { posterUsIn } from "../../src/model/core/poster.js";
 import type { WorldSource } from "../../src/model/core/world/running-world.js";
 import { FRAMES_MAX } from "../driver.js";
-import { DEJAVU } from "../geometry/ruler.js";
 import { Laboratory } from "../laboratory/model.js";
+import { EVERY_CASE } from "../wide.js";
+import { Author, measureWithoutCanvas } from "./reviser.js";
 
 const PARTITION = { scenario: "partition", level: "steps", poster: "0.345", paused: "" };
 
-// The dialog's pictures need a canvas only to measure their texts.
-test.beforeAll(() => {
-  const canvas = { getContext: () => ({ ...DEJAVU, canvas: {} }) };
-  Object.assign(globalThis, { document: { createElement: () => canvas } });
-});
-test.afterAll(() => Reflect.deleteProperty(globalThis, "document"));
-
-/** An author who has pasted a figure. Only a frame's address can be read without a browser. */
-class Author extends Laboratory {
-  readonly work = Work.of(this.controller);
-
-  constructor(figure: Attributes | string) {
-    super();
-    this.controller.session.open("{}", 1);
-    const text = typeof figure === "string" ? figure : `player.html?${new URLSearchParams(figure)}`;
-    expect(revise(this.controller, text)).toMatchObject({ isOpen: true });
-  }
-
-  get draft() {
-    return this.work.draftFor(this.controller.session.world());
-  }
-
-  get embeddings(): Embeddings {
-    return new Embeddings(this.controller, this.controller.session.world(), this.work.current);
-  }
-
-  get embedding(): Embedding {
-    return this.embeddings.withCaptions(this.draft);
-  }
-
-  get code(): string {
-    return snippet("jupyter", this.embedding);
-  }
-
-  /** The lesson that the new tag holds. */
-  get lesson() {
-    const { lesson, link } = this.embedding;
-    return { recording: link, steps: [], ...lesson };
-  }
-
-  write(key: RegExp, text: string): void {
-    const { draft } = this;
-    const row = draft.rows.find((row) => key.test(row.key) || key.test(row.text));
-    expect(row, String(key)).toBeDefined();
-    draft.write(row as NonNullable<typeof row>, text);
-  }
-}
+measureWithoutCanvas();
 
 function galleryTags(): Attributes[] {
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
@@ -107,10 +60,13 @@ function presented(source: WorldSource, poster?: string) {
   return { first, stops, timesUs };
 }
 
-test("a reworded gallery figure keeps its attributes, its poster and its stops, and comes back unchanged", () => {
+test("a reworded gallery figure keeps its attributes, its poster and its stops, and comes back unchanged", {
+  tag: "@wide",
+}, () => {
   const tags = galleryTags();
   expect(tags.length).toBeGreaterThan(10);
-  for (const { scenario = "", ...attributes } of tags) {
+  const sample = tags.filter((_, at) => EVERY_CASE || at % 4 === 0);
+  for (const { scenario = "", ...attributes } of sample) {
     const author = new Author({ scenario, ...attributes });
     const old = author.draft.rows.find(({ text, isRemoved }) => text && !isRemoved);
     author.draft.write(old as NonNullable<typeof old>, `${old?.text}!`);
