@@ -2,46 +2,48 @@
 import { expect, goTo, nextFrames, ready, test, view } from "../cluster.js";
 import { host } from "./host-page.js";
 
-// The browser counts nodes for a whole process, so the remains of other tests could hide a leak.
-test.use({ freshContext: true });
+test.describe(() => {
+  // The browser counts nodes for a whole process, so the remains of other tests could hide a leak.
+  test.use({ freshContext: true });
 
-test("fifty that come and go leave nothing behind", async ({ page }) => {
-  await host(page, "<main></main><raft-cluster paused></raft-cluster>");
-  const session = await page.context().newCDPSession(page);
-  await session.send("Performance.enable");
-  const left = async () => {
-    // The element that stays grows when its later parts arrive, and a pending frame holds a removed one.
-    await page.evaluate(async () => {
-      await customElements.whenDefined("raft-help");
-      await new Promise(requestAnimationFrame);
-      await new Promise(requestAnimationFrame);
-    });
-    await session.send("HeapProfiler.collectGarbage");
-    const { metrics } = await session.send("Performance.getMetrics");
-    const of = (wanted: string) => metrics.find(({ name }) => name === wanted)?.value ?? 0;
-    return { nodes: of("Nodes"), listeners: of("JSEventListeners") };
-  };
-  const comeAndGo = (times: number) =>
-    page.evaluate(async (times) => {
-      const main = document.querySelector("main");
-      for (let time = 0; time < times; time += 1) {
-        const element = document.createElement("raft-cluster");
-        const ready = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
-        main?.append(element);
-        await ready;
-        element.remove();
-      }
-    }, times);
-  await comeAndGo(2);
-  const before = await left();
-  await comeAndGo(50);
-  // One element alone has some hundreds of nodes. Collecting it may take more than one pass, but a leak stays.
-  await expect.poll(async () => (await left()).nodes - before.nodes).toBeLessThan(400);
-  await expect.poll(async () => (await left()).listeners - before.listeners).toBeLessThan(40);
+  test("fifty that come and go leave nothing behind", async ({ page }) => {
+    await host(page, "<main></main><raft-cluster paused></raft-cluster>");
+    const session = await page.context().newCDPSession(page);
+    await session.send("Performance.enable");
+    const left = async () => {
+      // The element that stays grows when its later parts arrive, and a pending frame holds a removed one.
+      await page.evaluate(async () => {
+        await customElements.whenDefined("raft-help");
+        await new Promise(requestAnimationFrame);
+        await new Promise(requestAnimationFrame);
+      });
+      await session.send("HeapProfiler.collectGarbage");
+      const { metrics } = await session.send("Performance.getMetrics");
+      const of = (wanted: string) => metrics.find(({ name }) => name === wanted)?.value ?? 0;
+      return { nodes: of("Nodes"), listeners: of("JSEventListeners") };
+    };
+    const comeAndGo = (times: number) =>
+      page.evaluate(async (times) => {
+        const main = document.querySelector("main");
+        for (let time = 0; time < times; time += 1) {
+          const element = document.createElement("raft-cluster");
+          const ready = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
+          main?.append(element);
+          await ready;
+          element.remove();
+        }
+      }, times);
+    await comeAndGo(2);
+    const before = await left();
+    await comeAndGo(50);
+    // One element alone has some hundreds of nodes. Collecting it may take more than one pass, but a leak stays.
+    await expect.poll(async () => (await left()).nodes - before.nodes).toBeLessThan(400);
+    await expect.poll(async () => (await left()).listeners - before.listeners).toBeLessThan(40);
+  });
 });
 
 test("of sixteen elements those in sight run, and few others keep their memory", async ({
-  page,
+  sharedPage: page,
 }) => {
   await host(
     page,
@@ -74,7 +76,9 @@ test("of sixteen elements those in sight run, and few others keep their memory",
   expect((await view(first)).replicas).toHaveLength(5);
 });
 
-test("the list of events keeps no nodes of the lines that it has dropped", async ({ page }) => {
+test("the list of events keeps no nodes of the lines that it has dropped", async ({
+  sharedPage: page,
+}) => {
   const cluster = await host(
     page,
     '<raft-cluster paused scenario="leader-crash" parts="ring narration"></raft-cluster>',
