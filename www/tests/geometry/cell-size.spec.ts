@@ -7,6 +7,7 @@ import type { Size } from "../../src/picture/paint/layout.js";
 import { heightFor, planStage } from "../../src/picture/paint/layouts/plan.js";
 import type { StageParts } from "../../src/picture/paint/look.js";
 import { zoomFor } from "../../src/picture/paint/stage.js";
+import { EVERY_SIZE } from "../wide.js";
 import { ARRANGEMENTS } from "./pictures.js";
 
 const steps = (from: number, to: number, step: number) =>
@@ -14,14 +15,16 @@ const steps = (from: number, to: number, step: number) =>
 const WIDTHS = [...steps(304, 1000, 29), ...steps(1060, 2560, 150)];
 const HEIGHTS = [...steps(200, 800, 7), ...steps(850, 1400, 50)];
 
-for (const [name, lines] of [
-  ["ring", 0],
-  ["ring", 5],
-  ["ring", 14],
-  ["rows", 0],
+for (const [name, lines, sampled] of [
+  ["ring", 0, 5],
+  ["ring", 5, 7],
+  ["ring", 14, 3],
+  ["rows", 0, 9],
 ] as const) {
-  test(`${name}${lines > 0 ? ` and ${lines} lines of keys` : ""}: no larger stage has lower cells`, () => {
-    const faults = [3, 5, 7, 9].flatMap((count) => {
+  test(`${name}${lines > 0 ? ` and ${lines} lines of keys` : ""}: no larger stage has lower cells`, {
+    tag: "@wide",
+  }, () => {
+    const faults = (EVERY_SIZE ? [3, 5, 7, 9] : [sampled]).flatMap((count) => {
       const grid = WIDTHS.map((width) =>
         HEIGHTS.map((height) => cellIn({ width, height }, count, ARRANGEMENTS[name], lines)),
       );

@@ -8,7 +8,7 @@ import { boxAround, gapBetween, seatOfClient } from "../../src/picture/paint/lay
 import { isIn, middleOf } from "./ink.js";
 import { illegible } from "./legibility.js";
 import { runFor, started } from "./moments.js";
-import { ARRANGEMENTS, type Drawn, expectNoFaults, inEverySize } from "./pictures.js";
+import { ARRANGEMENTS, type Drawn, expectNoFaults, inEverySize, stagesAt } from "./pictures.js";
 
 const { ring, rows, disk, regions } = ARRANGEMENTS;
 const LAYOUTS = {
@@ -56,8 +56,8 @@ function* faultsIn(drawn: Drawn) {
   }
 }
 
-for (const count of [1, 3, 10]) {
-  test(`${count} further clients keep their answers`, () => {
+for (const [turn, count] of [1, 3, 10].entries()) {
+  test(`${count} further clients keep their answers`, { tag: "@wide" }, () => {
     const scene = {
       ...sceneNow(afterPuts(count)),
       messages: [],
@@ -69,8 +69,8 @@ for (const count of [1, 3, 10]) {
       },
     };
     expect(scene.clients.filter(({ usedAt }) => usedAt)).toHaveLength(count);
-    for (const [name, parts] of Object.entries(LAYOUTS)) {
-      expectNoFaults(inEverySize(name, parts, scene), (drawn) => [
+    for (const [at, [name, parts]] of Object.entries(LAYOUTS).entries()) {
+      expectNoFaults(inEverySize(name, parts, scene, {}, stagesAt(turn + at)), (drawn) => [
         ...faultsIn(drawn),
         ...illegible(drawn),
       ]);

@@ -3,7 +3,14 @@ import { test } from "@playwright/test";
 import type { Harm } from "../../src/picture/scene/harm.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, sceneNow } from "./moments.js";
-import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize, STAGES } from "./pictures.js";
+import {
+  ARRANGEMENTS,
+  expectNoFaults,
+  inBothLanguages,
+  inEverySize,
+  STAGES,
+  stagesAt,
+} from "./pictures.js";
 
 const HARM: Harm = {
   kind: "committed_lost",
@@ -13,6 +20,7 @@ const HARM: Harm = {
 
 test(
   "the stamp and the evidence of a harm cover no text",
+  { tag: "@wide" },
   inBothLanguages(() => {
     for (const count of [3, 5, 7]) {
       const partition = sceneNow(MOMENTS["a partition"](count));
@@ -21,8 +29,8 @@ test(
       for (const replica of [2, 3]) {
         const harm = { ...HARM, wrong: HARM.wrong && { ...HARM.wrong, replica } };
         const scene = { ...partition, harm };
-        const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name) =>
-          inEverySize(name, ARRANGEMENTS[name], scene, {}, stages),
+        const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name, at) =>
+          inEverySize(name, ARRANGEMENTS[name], scene, {}, stagesAt(count + replica + at, stages)),
         );
         expectNoFaults(pictures, illegible);
       }

@@ -14,6 +14,7 @@ import type { Look, StageParts } from "../../src/picture/paint/look.js";
 import { paintStill } from "../../src/picture/paint/painter.js";
 import type { Scene } from "../../src/picture/scene/scene.js";
 import { CHINESE, inLanguage } from "../languages.js";
+import { EVERY_SIZE } from "../wide.js";
 import { type Ink, inkOf, isText } from "./ink.js";
 import { DEJAVU } from "./ruler.js";
 
@@ -50,6 +51,12 @@ export const STAGES: readonly { width: number; height?: number }[] = [
   { width: 830, height: 200 },
   { width: 837, height: 290 },
 ];
+
+/** Returns every third stage, and other ones at the next turn. A test that calls this needs the tag `@wide`. */
+export function stagesAt(turn: number, stages = STAGES): typeof STAGES {
+  return stages.filter((_, at) => EVERY_SIZE || (at + turn) % 3 === 0);
+}
+
 /** A failure lists this many faults, unless `RAFTARIUM_FAULTS` asks for more. */
 const LISTED = Number(env.RAFTARIUM_FAULTS ?? 12);
 

@@ -27,9 +27,9 @@ for (const [turn, [moment, reach]] of Object.entries(MOMENTS).entries()) {
     `${moment}: every text is legible, and the picture equals the state`,
     { tag: "@wide" },
     inBothLanguages(() => {
-      // Chinese takes the sizes of cluster in turns.
-      const hasAll = EVERY_SIZE || currentLanguage() === ENGLISH;
-      for (const count of [3, 5, 7, 51].filter((_, at) => hasAll || at === turn % 4)) {
+      // Each language takes the sizes of cluster in turns.
+      const taken = (turn + (currentLanguage() === ENGLISH ? 1 : 3)) % 4;
+      for (const count of [3, 5, 7, 51].filter((_, at) => EVERY_SIZE || at === taken)) {
         const world = reach(count);
         const state = stateOf(world);
         const pictures = Object.entries(count === 51 ? OF_A_CROWD : ARRANGEMENTS).flatMap(

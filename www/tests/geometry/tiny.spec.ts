@@ -4,6 +4,7 @@ import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { paintStill } from "../../src/picture/paint/painter.js";
 import { DEFAULT_STYLE } from "../../src/picture/paint/style.js";
+import { EVERY_SIZE } from "../wide.js";
 import { MOMENTS, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, THEME } from "./pictures.js";
 import { DEJAVU } from "./ruler.js";
@@ -22,10 +23,11 @@ class RadiusWatch extends SketchBrush {
   }
 }
 
-test("a stage that is far too small is drawn without a negative radius", () => {
+test("a stage that is far too small is drawn without a negative radius", { tag: "@wide" }, () => {
   const sides = [60, 95, 140, 230, 700];
   const sizes = sides.flatMap((width) => sides.map((height) => ({ width, height })));
   const faults: string[] = [];
+  let turn = 0;
   for (const count of [3, 7, 51]) {
     const moment = sceneNow(MOMENTS["a write on its way"](count));
     const regions = {
@@ -37,7 +39,8 @@ test("a stage that is far too small is drawn without a negative radius", () => {
     const scene = { ...moment, regions, harm: { kind: "two_leaders" } } as const;
     for (const name of ["ring", "rows", "disk", "regions", "logs and stores"] as const) {
       for (const [styleName, style] of Object.entries({ DEFAULT_STYLE, LESSON_STYLE })) {
-        for (const size of sizes) {
+        turn += 1;
+        for (const size of sizes.filter((_, at) => EVERY_SIZE || (at + turn) % 3 === 0)) {
           const brush = new RadiusWatch(DEJAVU, THEME);
           paintStill(brush, size, { ...ARRANGEMENTS[name], style }, scene);
           if (brush.least !== 0) {
