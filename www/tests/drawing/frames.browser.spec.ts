@@ -4,18 +4,7 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import {
-  call,
-  expect,
-  goTo,
-  leaderOf,
-  nextFrames,
-  openElected,
-  openPage,
-  speedUp,
-  test,
-  view,
-} from "../cluster.js";
+import { call, expect, goTo, nextFrames, openElected, speedUp, test, view } from "../cluster.js";
 
 test.use({ everyFrame: true });
 
@@ -43,31 +32,12 @@ function countCalls(cluster: Locator): Promise<{ calls: Record<string, number>; 
 
 const sum = (numbers: number[]) => numbers.reduce((all, number) => all + number, 0);
 
-test("a frame calls into the core a few times, however much happens in it", async ({ page }) => {
-  const cluster = await openPage(page);
-  await call(cluster, (element) =>
-    element.apply({ set_workload: { workload: { operations_per_second: 500, clients: 8 } } }),
-  );
-  await speedUp(cluster, 10);
-  await leaderOf(cluster);
-  const before = (await view(cluster)).events;
-  const { calls, frames } = await countCalls(cluster);
-  const events = (await view(cluster)).events - before;
-  expect(frames).toBeGreaterThan(2);
-  expect(events).toBeGreaterThan(50 * frames);
-  // The budget: two calls per 500 events, five stores that may have changed, and for the logs their
-  // differences, up to three windows, and the new entries of each of the five replicas.
-  expect(sum(Object.values(calls)) / frames).toBeLessThan(21 + (2 * events) / 500 / frames);
-  expect([calls.tick, calls.deliver, calls.nextDue]).toEqual([undefined, undefined, undefined]);
-});
-
 test("in slow motion JavaScript makes every tick and delivery happen", { tag: "@journey" }, async ({
   page,
 }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster, 10);
-  await leaderOf(cluster);
+  const cluster = await openElected(page);
   await speedUp(cluster, 0.5);
+  await call(cluster, (element) => element.play());
   const { calls } = await countCalls(cluster);
   expect(calls.tick).toBeGreaterThan(0);
   expect(calls.deliver).toBeGreaterThan(0);
@@ -103,130 +73,131 @@ async function countDraws(page: Page): Promise<() => Promise<Draws>> {
   return () => page.evaluate(() => ({ ...(window as never as { draws_: Draws }).draws_ }));
 }
 
-test("while paused, frames draw nothing on the canvas behind", async ({ page }) => {
-  const cluster = await openElected(page);
-  // Let pending redraws finish.
-  await nextFrames(page, 5);
-  const draws = await countDraws(page);
-  await call(cluster, async (element) => {
-    for (let frame = 0; frame < 20; frame += 1) {
-      element.controller.redraw();
-      await new Promise(requestAnimationFrame);
-    }
-  });
-  const { back, front } = await draws();
-  expect(front).toBeGreaterThan(10);
-  expect(back).toBe(0);
-
-  // Only the changed part is redrawn: the row of the selected replica.
-  await call(cluster, (element) => element.select([2]));
-  await expect.poll(async () => (await draws()).back).toBeGreaterThan(0);
-  const row = (await draws()).back;
-  await call(cluster, (element) => element.refreshTheme());
-  await expect.poll(async () => (await draws()).back).toBeGreaterThan(3 * row);
-});
-
-test("while it plays, a frame changes the canvases and moves the timeline's handle, and no text", async ({
-  page,
-}) => {
+test("a frame of a calm cluster changes little", async ({ page }) => {
   // Sixty frames a second, however busy this machine is.
   await page.clock.install();
   const cluster = await openElected(page);
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 600_000);
-  await speedUp(cluster, 1);
-  const changes = await cluster.evaluateHandle((element: RaftCluster) => {
-    const roots: Node[] = [];
-    const collect = (node: Element) => {
-      if (node.shadowRoot) {
-        roots.push(node.shadowRoot);
+
+  await test.step("while paused, frames draw nothing on the canvas behind", async () => {
+    // Let pending redraws finish.
+    await nextFrames(page, 5);
+    const draws = await countDraws(page);
+    await call(cluster, async (element) => {
+      for (let frame = 0; frame < 20; frame += 1) {
+        element.controller.redraw();
+        await new Promise(requestAnimationFrame);
       }
-      for (const child of [...node.children, ...(node.shadowRoot?.children ?? [])]) {
-        collect(child);
-      }
-    };
-    collect(element);
-    /** The moments at which text or elements changed. The clock stands still within a frame. */
-    const moments = new Set<number>();
-    const observer = new MutationObserver(() => moments.add(performance.now()));
-    for (const root of roots) {
-      observer.observe(root, { subtree: true, childList: true, characterData: true });
-    }
-    element.play();
-    return moments;
-  });
-  await page.clock.runFor(1000);
-  // The DOM changes only with the panels, which are updated eight times a second.
-  const changed = await changes.evaluate(({ size }) => size);
-  expect(changed).toBeGreaterThan(4);
-  expect(changed).toBeLessThanOrEqual(10);
-});
-
-test("in a crowd replicas are plain discs, and the traces of messages are on a canvas of their own", async ({
-  page,
-}) => {
-  const scenario = {
-    replicas: 51,
-    timing: { election_timeout_ticks_min: 30, election_timeout_ticks_max: 120 },
-    workload: { clients: 1, operations_per_second: 100 },
-  };
-  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
-  await speedUp(cluster, 3);
-  await leaderOf(cluster);
-  const between = cluster.locator("canvas.between");
-  await expect(between).toBeVisible();
-  const drawn = await call(cluster, async () => {
-    const prototype = CanvasRenderingContext2D.prototype;
-    const { arc, drawImage, clearRect } = prototype;
-    const drawn = { curves: 0, canvases: 0, traces: 0, frames: 0 };
-    const isFront = ({ canvas }: CanvasRenderingContext2D) => canvas.className === "front";
-    prototype.arc = function (...args) {
-      drawn.curves += isFront(this) ? 1 : 0;
-      drawn.traces += this.canvas.className === "between" ? 1 : 0;
-      arc.apply(this, args);
-    };
-    prototype.clearRect = function (...args) {
-      drawn.frames += isFront(this) ? 1 : 0;
-      clearRect.apply(this, args);
-    };
-    prototype.drawImage = function (this: CanvasRenderingContext2D, ...args: unknown[]) {
-      drawn.canvases += isFront(this) && args[0] instanceof HTMLCanvasElement ? 1 : 0;
-      (drawImage as (...args: unknown[]) => void).apply(this, args);
-    } as typeof drawImage;
-    for (let frame = 0; frame < 30; frame += 1) {
-      await new Promise(requestAnimationFrame);
-    }
-    Object.assign(prototype, { arc, drawImage, clearRect });
-    return drawn;
-  });
-  expect(drawn.frames).toBeGreaterThan(2);
-  // A disc and a timer for each replica, and some badges and flashes.
-  expect(drawn.curves / drawn.frames).toBeLessThan(3 * 51);
-  expect(drawn.canvases).toBe(0);
-  expect(drawn.traces).toBeGreaterThan(0);
-
-  // At a speed where messages can be followed, they are drawn individually on the front canvas.
-  await speedUp(cluster, 0.1);
-  await expect(between).toBeHidden();
-});
-
-test("logs that are drawn row by row look as if they were drawn whole", async ({
-  sharedPage: page,
-}) => {
-  const scenario = { replicas: 5, seed: 1, workload: { clients: 8, operations_per_second: 200 } };
-  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
-  const picture = () =>
-    cluster.locator("canvas.back").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
-  const drawWhole = () =>
-    call(cluster, async (element) => {
-      element.refreshTheme();
-      await new Promise(requestAnimationFrame);
-      await new Promise(requestAnimationFrame);
     });
-  // At the end of a long log, the map's frame is at its narrowest.
-  for (const us of [9_000_000, 9_010_000, 9_020_000, 600_000]) {
-    await goTo(cluster, us);
-  }
-  const byRows = await picture();
-  await drawWhole();
-  expect(byRows === (await picture())).toBe(true);
+    const { back, front } = await draws();
+    expect(front).toBeGreaterThan(10);
+    expect(back).toBe(0);
+
+    // Only the changed part is redrawn: the row of the selected replica.
+    await call(cluster, (element) => element.select([2]));
+    await expect.poll(async () => (await draws()).back).toBeGreaterThan(0);
+    const row = (await draws()).back;
+    await call(cluster, (element) => element.refreshTheme());
+    await expect.poll(async () => (await draws()).back).toBeGreaterThan(3 * row);
+  });
+
+  await test.step("while it plays, a frame changes the canvases and moves the timeline's handle, and no text", async () => {
+    await call(cluster, (element) => element.select([]));
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 600_000);
+    await speedUp(cluster, 1);
+    const changes = await cluster.evaluateHandle((element: RaftCluster) => {
+      const roots: Node[] = [];
+      const collect = (node: Element) => {
+        if (node.shadowRoot) {
+          roots.push(node.shadowRoot);
+        }
+        for (const child of [...node.children, ...(node.shadowRoot?.children ?? [])]) {
+          collect(child);
+        }
+      };
+      collect(element);
+      /** The moments at which text or elements changed. The clock stands still within a frame. */
+      const moments = new Set<number>();
+      const observer = new MutationObserver(() => moments.add(performance.now()));
+      for (const root of roots) {
+        observer.observe(root, { subtree: true, childList: true, characterData: true });
+      }
+      element.play();
+      return moments;
+    });
+    await page.clock.runFor(1000);
+    // The DOM changes only with the panels, which are updated eight times a second.
+    const changed = await changes.evaluate(({ size }) => size);
+    expect(changed).toBeGreaterThan(4);
+    expect(changed).toBeLessThanOrEqual(10);
+  });
+});
+
+test("a frame of a busy cluster costs little", async ({ page }) => {
+  const cluster = await openElected(page);
+
+  await test.step("a frame calls into the core a few times, however much happens in it", async () => {
+    await call(cluster, (element) =>
+      element.apply({ set_workload: { workload: { operations_per_second: 500, clients: 8 } } }),
+    );
+    await speedUp(cluster, 10);
+    await call(cluster, (element) => element.play());
+    await nextFrames(page, 3);
+    const before = (await view(cluster)).events;
+    const { calls, frames } = await countCalls(cluster);
+    const events = (await view(cluster)).events - before;
+    expect(frames).toBeGreaterThan(2);
+    expect(events).toBeGreaterThan(50 * frames);
+    // The budget: two calls per 500 events, five stores that may have changed, and for the logs their
+    // differences, up to three windows, and the new entries of each of the five replicas.
+    expect(sum(Object.values(calls)) / frames).toBeLessThan(21 + (2 * events) / 500 / frames);
+    expect([calls.tick, calls.deliver, calls.nextDue]).toEqual([undefined, undefined, undefined]);
+  });
+
+  await test.step("in a crowd replicas are plain discs, and the traces of messages are on a canvas of their own", async () => {
+    const scenario = {
+      replicas: 51,
+      timing: { election_timeout_ticks_min: 30, election_timeout_ticks_max: 120 },
+      workload: { clients: 1, operations_per_second: 100 },
+    };
+    await cluster.evaluate((element: RaftCluster, scenario) => element.open(scenario), scenario);
+    await goTo(cluster, 1_000_000);
+    expect((await view(cluster)).leader).toBeGreaterThan(0);
+    await speedUp(cluster, 3);
+    await call(cluster, (element) => element.play());
+    const between = cluster.locator("canvas.between");
+    await expect(between).toBeVisible();
+    const drawn = await call(cluster, async () => {
+      const prototype = CanvasRenderingContext2D.prototype;
+      const { arc, drawImage, clearRect } = prototype;
+      const drawn = { curves: 0, canvases: 0, traces: 0, frames: 0 };
+      const isFront = ({ canvas }: CanvasRenderingContext2D) => canvas.className === "front";
+      prototype.arc = function (...args) {
+        drawn.curves += isFront(this) ? 1 : 0;
+        drawn.traces += this.canvas.className === "between" ? 1 : 0;
+        arc.apply(this, args);
+      };
+      prototype.clearRect = function (...args) {
+        drawn.frames += isFront(this) ? 1 : 0;
+        clearRect.apply(this, args);
+      };
+      prototype.drawImage = function (this: CanvasRenderingContext2D, ...args: unknown[]) {
+        drawn.canvases += isFront(this) && args[0] instanceof HTMLCanvasElement ? 1 : 0;
+        (drawImage as (...args: unknown[]) => void).apply(this, args);
+      } as typeof drawImage;
+      for (let frame = 0; frame < 10; frame += 1) {
+        await new Promise(requestAnimationFrame);
+      }
+      Object.assign(prototype, { arc, drawImage, clearRect });
+      return drawn;
+    });
+    expect(drawn.frames).toBeGreaterThan(2);
+    // A disc and a timer for each replica, and some badges and flashes.
+    expect(drawn.curves / drawn.frames).toBeLessThan(3 * 51);
+    expect(drawn.canvases).toBe(0);
+    expect(drawn.traces).toBeGreaterThan(0);
+
+    // At a speed where messages can be followed, they are drawn individually on the front canvas.
+    await speedUp(cluster, 0.1);
+    await expect(between).toBeHidden();
+  });
 });

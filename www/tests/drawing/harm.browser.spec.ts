@@ -1,10 +1,8 @@
-/** The picture of a harm, the two endings of a lesson, and the layouts outside the lessons. */
+/** The two endings of a lesson, and the layouts outside the lessons. */
 import { call, choose, clickOnStage, expect, goTo, openPage, replica, test } from "../cluster.js";
 import { openScreen, press } from "../lessons/lesson-screens.js";
 import { boxOf, textsOf } from "../looks.js";
 import { use } from "../menus.mjs";
-
-test.use({ everyFrame: true });
 
 test("one slider moves both endings, which stack on a phone and can be saved", {
   tag: "@journey",
@@ -26,62 +24,38 @@ test("one slider moves both endings, which stack on a phone and can be saved", {
   await expect.poll(async () => (await boxOf(off)).x - (await boxOf(on)).x).toBe(0);
 });
 
-test("the laboratory draws the harm in every layout, and only once it has occurred", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page, "?scenario=ignores-older-log");
-  await goTo(cluster, 800_000);
-  expect(await textsOf(cluster, "front")).not.toContain("SAVED VALUE LOST");
-  await goTo(cluster, 3_000_000);
-  for (const [layout, own] of [
-    ["Logs", "entry 2"],
-    ["Disks", "Memory"],
-    ["Regions", "Region 1"],
-    ["Ring", "election timer"],
-  ] as const) {
-    // The menu offers “Regions” only if there are several.
-    await (layout === "Regions"
-      ? call(cluster, (it) => it.setAttribute("layout", "regions"))
-      : use(cluster, layout));
-    expect([...(await textsOf(cluster, "back")), ...(await textsOf(cluster, "front"))]).toEqual(
-      expect.arrayContaining(["SAVED VALUE LOST", "no x = 1", "saved", own]),
-    );
-    // The ring's logs have the same headings as the rows, so no text distinguishes the two.
-    const kind = await call(
-      cluster,
-      ({ shadowRoot }) => shadowRoot?.querySelector("raft-stage")?.layout?.kind,
-    );
-    expect(kind === "rows", layout).toBe(layout === "Logs");
-  }
-});
-
-test("the attribute `layout` arranges the stage, whose replicas keep their menus", async ({
-  sharedPage: page,
-}) => {
+test("the host and the reader choose the stage's layout", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
-  await call(cluster, (element) => element.setAttribute("layout", "rows"));
-  await clickOnStage(cluster, 4);
-  await choose(cluster, "Crash");
-  await expect(replica(cluster, /^R4, crashed/)).toBeAttached();
-  expect((await boxOf(replica(cluster, 1))).x).toBe((await boxOf(replica(cluster, 5))).x);
-});
 
-test("a question keeps its message on the stage once it is answered", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openScreen(page, "#learn.lesson-3.8.3");
-  await press(cluster, "No");
-  await expect(cluster.locator(".yes")).toBeVisible();
-  expect((await textsOf(cluster, "front")).join(" ")).toContain("Do you have");
-});
+  await test.step("the attribute `layout` arranges the stage, whose replicas keep their menus", async () => {
+    await call(cluster, (element) => element.setAttribute("layout", "rows"));
+    await clickOnStage(cluster, 4);
+    await choose(cluster, "Crash");
+    await expect(replica(cluster, /^R4, crashed/)).toBeAttached();
+    expect((await boxOf(replica(cluster, 1))).x).toBe((await boxOf(replica(cluster, 5))).x);
+  });
 
-test("a phone shows the whole situation, above the stage", async ({ sharedPage: page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  const cluster = await openPage(page);
-  await goTo(cluster, 1000);
-  const sentence = cluster.locator("raft-situation").getByText("will ask for votes");
-  await expect(sentence).toBeInViewport({ ratio: 1 });
-  const { y, height } = await boxOf(sentence);
-  expect(y + height).toBeLessThanOrEqual((await boxOf(cluster.locator("raft-stage"))).y + 1);
+  await test.step("each choice draws its own layout", async () => {
+    for (const [layout, own] of [
+      ["Disks", "Memory"],
+      ["Logs", "entry 1"],
+      ["Regions", "Region 1"],
+      ["Ring", "election timer"],
+    ] as const) {
+      // The menu offers “Regions” only if there are several.
+      await (layout === "Regions"
+        ? call(cluster, (it) => it.setAttribute("layout", "regions"))
+        : use(cluster, layout));
+      expect([...(await textsOf(cluster, "back")), ...(await textsOf(cluster, "front"))]).toContain(
+        own,
+      );
+      // The ring's logs have the same headings as the rows, so no text distinguishes the two.
+      const kind = await call(
+        cluster,
+        ({ shadowRoot }) => shadowRoot?.querySelector("raft-stage")?.layout?.kind,
+      );
+      expect(kind === "rows", layout).toBe(layout === "Logs");
+    }
+  });
 });

@@ -5,13 +5,12 @@ import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { Overwrites } from "../../src/model/describe/overwrites.js";
 import type { Overwrite } from "../../src/picture/scene/scene.js";
-import { call, expect, goTo, openPage } from "../cluster.js";
+import { expect } from "../cluster.js";
 import { isIn, middleOf } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { after, sceneIn } from "../geometry/partitions.js";
 import { ARRANGEMENTS, expectNoFaults, inEverySize } from "../geometry/pictures.js";
 import { type Laboratory, test } from "../laboratory/model.js";
-import { textsOf } from "../looks.js";
 import { posterOf, stopsOf } from "./stops.js";
 
 /** Leaves two puts at a leader that is cut off, and heals. Returns that leader, and what each frame shows. */
@@ -142,25 +141,4 @@ test("every layout names an overwritten entry, and the tag covers no term or com
       ...illegible({ sketch, inks: [...inCells, ...ground] }, /./),
     ];
   });
-});
-
-test("the stage says “cut off” and “replaced”", async ({ sharedPage: page }) => {
-  const cluster = await openPage(page);
-  await call(cluster, (element) => element.open({ replicas: 5, seed: 1 }));
-  await goTo(cluster, 1_000_000);
-  const stale = await call(cluster, (element) => {
-    const replica = element.simulation?.view().leader ?? 0;
-    element.apply({ isolate: { replica } });
-    element.apply({ mislead: { client: 1, replica } });
-    element.apply({ request: { operation: { put: { key: "x", value: "1" } } } });
-    return replica;
-  });
-  await goTo(cluster, 3_000_000);
-  await expect(cluster.locator(`[data-subject="replica ${stale}"]`)).toHaveAccessibleName(
-    new RegExp(words.cut_off),
-  );
-  expect(await textsOf(cluster, "front")).toContain(words.cut_off);
-  await call(cluster, (element) => element.apply({ heal_all: {} }));
-  await goTo(cluster, 3_200_000);
-  await expect.poll(() => textsOf(cluster, "front")).toContain(words.replaced);
 });

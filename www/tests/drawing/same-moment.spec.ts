@@ -2,10 +2,14 @@
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";
+import { EVERY_CASE } from "../wide.js";
 import { GALLERY, posterOf, type Stop, stopOf, stopsOf } from "./stops.js";
 
 /** At this speed, a caption is read before the word “replaced” would fade. */
 const FAST_SPEED = 0.5;
+
+/** These figures have arrived messages, replaced entries, marks, a crash and a snapshot among them. */
+const SAMPLE = ["heartbeats", "log-repair", "refused-vote", "overwritten-entry", "snapshot"];
 
 /** Returns the logs, the marks and the caption of a stop. */
 function contentsOf({ text, scene, look }: Stop) {
@@ -18,12 +22,13 @@ function contentsOf({ text, scene, look }: Stop) {
   };
 }
 
-test("a stop is the same for a fast reader, after “Step back”, in a link and as a poster", ({
-  lab,
-}) => {
+test("a stop is the same for a fast reader, after “Step back”, in a link and as a poster", {
+  tag: "@wide",
+}, ({ lab }) => {
   test.slow();
   const { controller } = lab;
-  for (const tag of GALLERY) {
+  expect(GALLERY.map(({ name }) => name)).toEqual(expect.arrayContaining(SAMPLE));
+  for (const tag of GALLERY.filter(({ name }) => EVERY_CASE || SAMPLE.includes(name))) {
     const { name, parts } = tag;
     // The last stop is the figure's end.
     const played = stopsOf(lab, name, parts).slice(0, -1).map(contentsOf);
