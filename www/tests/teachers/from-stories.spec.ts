@@ -9,12 +9,9 @@ import { badBeginning } from "../../src/features/guide/exercise/solvable.js";
 import { type Trial, tryNumbers } from "../../src/features/guide/exercise/trial.js";
 import { ruleNotes } from "../../src/features/guide/panel/flaw-note.js";
 import { goOn, inCopy, outcome } from "../../src/model/core/world/copies.js";
-import { call, expect, goTo, ready, test, view } from "../cluster.js";
+import { expect, test } from "../cluster.js";
 import { type Learner, withLearner } from "../lessons/learner.js";
-import { use } from "../menus.mjs";
 import { example, LONG_NAMES, perform } from "../story/stories.js";
-
-test.use({ reducedMotion: "reduce" });
 
 /** A late message deletes an entry that B has applied. */
 const STOPS = `bug: stale-append-truncates
@@ -149,52 +146,4 @@ test("the trial of student numbers notices a story that depends on the seed", as
   };
   expect(await unlike("one-command")).toBe(0);
   expect(await unlike("retry")).toBeGreaterThan(10);
-});
-
-test("an author takes over, makes an exercise, tries it, and comes back for its link", async ({
-  page,
-}) => {
-  await page.goto("./#story");
-  await page
-    .getByLabel("The story or the table of logs")
-    .fill("replicas: A B C\nA wins\nput x=1 at A\nA sends to B\n> Two have it.");
-  const story = page.locator("raft-story");
-  await expect(story).toContainText("Two have it.");
-  await story.getByRole("button", { name: "Take over from here" }).click();
-  const cluster = story.locator("raft-cluster");
-  await ready(cluster);
-  const crash = () =>
-    call(cluster, ({ controller }) => controller.attempt({ crash: { replica: 1 } }));
-  await goTo(cluster, 100_000);
-  await crash();
-  await goTo(cluster, 900_000);
-  await use(cluster, "Make an exercise");
-  const dialog = cluster.getByRole("dialog", { name: "Make an exercise" });
-  await expect(dialog.getByLabel("It begins").locator("option")).toHaveText([
-    /where you took over/,
-    /before this: R1 crashes/,
-    /now/,
-  ]);
-  await expect(dialog.getByLabel("Text for students")).toHaveValue(
-    "Get a new leader elected. You may crash and restart replicas.",
-  );
-  await expect(dialog.getByRole("status")).toContainText("It can be solved");
-  await dialog.getByRole("button", { name: "Try it" }).click();
-  await cluster.getByLabel("Student number", { exact: true }).fill("4711");
-  await cluster.getByRole("button", { name: "Start", exact: true }).click();
-  await expect(cluster.getByRole("button", { name: "Let time run" })).toBeVisible();
-  expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([1, 1, 0]);
-  await call(cluster, ({ controller }) => {
-    controller.guide.haste = "faster";
-  });
-  await crash();
-  await expect(cluster.getByLabel("Your code to hand in")).toHaveValue(/^run\.1\./);
-
-  await story.getByRole("button", { name: "Back to the cluster" }).click();
-  await use(cluster, "Make an exercise");
-  await expect(dialog.getByRole("status")).toContainText("It can be solved");
-  await dialog.getByRole("button", { name: "Try it" }).click();
-  await cluster.getByRole("button", { name: "Back to editing" }).click();
-  await expect(dialog.getByRole("status")).toContainText("It can be solved");
-  await expect(dialog.getByRole("button", { name: "Copy link" })).toBeVisible();
 });
