@@ -1,10 +1,7 @@
 /** The page “Write a story”, and stories in a frame. */
 import { readdirSync, readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { marked } from "marked";
 import { storyLink } from "../../pkg/raftarium.js";
-import { Drafts } from "../../src/features/authoring/story/editor/drafts.js";
-import { fencedBlock, storyTag } from "../../src/features/authoring/story/editor/take-away.js";
 import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { Driver } from "../driver.js";
@@ -15,26 +12,12 @@ const EXAMPLES = new URL("../../../src/extras/figures/story/examples", import.me
 const field = (page: Page) => page.getByLabel("The story or the table of logs");
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
-test("a block and a tag carry any text through Markdown", () => {
-  const text = "\nA wins\n\n \n````\n> </raft-story> &amp; *x* {{y}} $1";
-  expect(marked.lexer(fencedBlock("raft-story", text))[0]).toMatchObject({ type: "code", text });
-  const tag = storyTag(text);
-  expect(marked.lexer(tag)[0]).toMatchObject({ type: "html", text: tag });
-  const inside = /^<raft-story>\n<pre>\n([^<>{*]*)\n<\/pre>\n<\/raft-story>$/.exec(tag)?.[1];
-  expect(inside?.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code))).toBe(text);
+// The driver loads the core, which makes the links.
+test.beforeAll(() => {
+  new Driver();
 });
 
-test("an edit changes only its own draft", () => {
-  const drafts = new Drafts();
-  drafts.change("an example", "a");
-  drafts.change("a link", "a");
-  drafts.change("a", "ab");
-  expect(drafts.all).toEqual(["ab", "a"]);
-  drafts.change("a", "");
-  expect(drafts.all).toEqual(["ab"]);
-});
-
-test("the editor marks the step and the mistake, and keeps the draft @journey", async ({
+test("the editor marks the step and the mistake, and keeps the draft", { tag: "@journey" }, async ({
   page,
 }) => {
   await page.goto("./");
@@ -67,196 +50,185 @@ test("the editor marks the step and the mistake, and keeps the draft @journey", 
   await expect(field(page)).toHaveValue(STORY);
 });
 
-test("on a dark phone, the editor changes a table and opens it in the laboratory", async ({
-  page,
-}) => {
+test("an author types on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.emulateMedia({ colorScheme: "dark" });
-  await page.goto("./#story");
-  await field(page).fill("a: 1\nb: 1(\nc: 1");
-  await expect(page.locator(".lines .wrong")).toHaveText("b: 1(");
-  await field(page).fill("# quiz\na: 1 1\nb: 1\nc: 1");
-  await expect(page.locator("#wrapped")).toHaveValue(/^```raft-logs\n# quiz\n/);
-  await page.getByLabel("Term of entry 2 of b").fill("1");
-  await expect(field(page)).toHaveValue(/b: 1 1/);
-  await expect(page.locator('option[value^="# quiz"]')).toHaveCount(1);
-  expect(await violations(page)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  await press(page, "Open in the laboratory");
-  await expect(page).toHaveURL(/#run\./);
+
+  await test.step("the editor keeps its picture during a line, and completes the line only when asked", async () => {
+    await page.goto("./");
+    await expect(page.getByRole("link", { name: "Gallery" })).toBeInViewport({ ratio: 1 });
+    await page.getByLabel("Settings of the page").click();
+    await page.getByRole("link", { name: "For teachers" }).click();
+    const first = page.locator("raft-teachers").getByRole("link").first();
+    await expect(first).toHaveAttribute("href", "docs/cluster.html");
+    await page.getByRole("link", { name: "Write a story" }).click();
+    await field(page).fill(`${STORY}\n`);
+    await expect(page.locator(".result .current")).toContainText("down");
+    const { keyboard } = page;
+    const list = page.getByRole("listbox", { name: "Suggestions" });
+    await keyboard.type("B rest");
+    await expect(page.locator(".result[inert] .picture")).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+    await keyboard.press("ArrowDown");
+    await keyboard.press("Enter");
+    await expect(field(page)).toHaveValue(/\nB restarts ?$/);
+    await keyboard.type("\nA sends to ");
+    await list.getByRole("option", { name: "C", exact: true }).click();
+    await expect(field(page)).toHaveValue(/\nA sends to C ?$/);
+    await expect(page.locator(".result:not([inert])")).toBeVisible();
+    await keyboard.type("\nC cr\n? C ");
+    await expect(field(page)).toHaveValue(/\nC cr\n\? C $/);
+    await expect(page.locator(".lines .asks")).toHaveText("? C");
+    await expect(list).toBeVisible();
+    await field(page).dispatchEvent("keydown", { key: "ArrowDown", isComposing: true });
+    await expect(list.getByRole("option", { selected: true })).toHaveCount(0);
+    await keyboard.press("Tab");
+    await expect(field(page)).not.toBeFocused();
+    await expect(list).toBeHidden();
+  });
+
+  await test.step("Tab finishes a word, which is no mistake while it has suggestions", async () => {
+    await field(page).fill(`${STORY}\n`);
+    await expect(page.locator(".result:not([inert])")).toBeVisible();
+    await page.keyboard.type("mar");
+    await expect(page.locator(".result[inert]")).toBeVisible();
+    await expect(page.locator("#mistake, .lines .wrong")).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await expect(page.locator("#mistake")).toBeVisible();
+    await page.keyboard.press("Control+Space");
+    await page.keyboard.press("Tab");
+    await page.keyboard.type("C > next in line");
+    await expect(page.locator(".lines .directs")).toHaveText("mark C > next in line");
+    await expect(page.locator(".result:not([inert])")).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+
+  await test.step("a draft is named by its title, and not by its options", async () => {
+    await field(page).fill("# quiz\n# From 2024\na: 1");
+    await expect(page.locator('option[value^="# quiz"]')).toHaveText("From 2024");
+  });
+
+  await test.step("on a dark phone, the editor changes a table and opens it in the laboratory", async () => {
+    await page.emulateMedia({ colorScheme: "dark" });
+    await field(page).fill("a: 1\nb: 1(\nc: 1");
+    await expect(page.locator(".lines .wrong")).toHaveText("b: 1(");
+    await field(page).fill("# quiz\na: 1 1\nb: 1\nc: 1");
+    await expect(page.locator("#wrapped")).toHaveValue(/^```raft-logs\n# quiz\n/);
+    await page.getByLabel("Term of entry 2 of b").fill("1");
+    await expect(field(page)).toHaveValue(/b: 1 1/);
+    await expect(page.locator('option[value^="# quiz"]')).toHaveCount(1);
+    expect(await violations(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+    await press(page, "Open in the laboratory");
+    await expect(page).toHaveURL(/#run\./);
+  });
 });
 
-test("a link with questions shows its figure first, and offers no answers", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  // The driver loads the core, which makes the links.
-  new Driver();
-  const withAnswers = page.getByLabel("With answers");
-  await page.goto(`./#${storyLink(`${STORY}\n? entry 1 is committed\nB restarts`)}`);
-  await expect(page.locator("raft-story")).toBeInViewport({ ratio: 0.5 });
-  await expect(field(page)).toBeHidden();
+test("the editor opens links, and hands out its figure", async ({ page }) => {
+  await test.step("a link with questions shows its figure first, and offers no answers", async () => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    const withAnswers = page.getByLabel("With answers");
+    await page.goto(`./#${storyLink(`${STORY}\n? entry 1 is committed\nB restarts`)}`);
+    await expect(page.locator("raft-story")).toBeInViewport({ ratio: 0.5 });
+    await expect(field(page)).toBeHidden();
 
-  const quiz = "# quiz\n# From 2024\na: 1 1\nb: 1\nc: 1";
-  await page.goto(`./#${storyLink(quiz)}`);
-  await press(page, "Show the text, and edit it");
-  await expect(field(page)).toBeFocused();
-  await expect(withAnswers).toBeHidden();
-  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "SVG file")]);
-  expect(file.suggestedFilename()).toBe("logs.svg");
-  await field(page).fill(`${quiz} 1`);
-  await expect(withAnswers).toBeVisible();
+    const quiz = "# quiz\n# From 2024\na: 1 1\nb: 1\nc: 1";
+    await page.goto(`./#${storyLink(quiz)}`);
+    await press(page, "Show the text, and edit it");
+    await expect(field(page)).toBeFocused();
+    await expect(withAnswers).toBeHidden();
+    const [file] = await Promise.all([page.waitForEvent("download"), press(page, "SVG file")]);
+    expect(file.suggestedFilename()).toBe("logs.svg");
+    await field(page).fill(`${quiz} 1`);
+    await expect(withAnswers).toBeVisible();
+  });
+
+  await test.step("the editor shows a doubt once, and saves or copies a PNG that fits a canvas", async () => {
+    const warnings: string[] = [];
+    page.on(
+      "console",
+      (message) => message.text().startsWith("<raft-") && warnings.push(message.text()),
+    );
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await field(page).fill("Leader: 1\nB: 1\nB crashes");
+    await expect(page.getByText("Line 1: “Leader”")).toHaveCount(1);
+    const [file] = await Promise.all([page.waitForEvent("download"), press(page, "PNG file")]);
+    // The width follows the signature and the first chunk's length and name.
+    expect(readFileSync(await file.path()).readUInt32BE(16)).toBe(1520);
+    await press(page, "Copy as PNG");
+    await expect(page.getByText("The picture is on the clipboard.")).toBeVisible();
+    expect(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)).toEqual([
+      "image/png",
+    ]);
+    await page.evaluate(
+      (link) => location.assign(`#${link}`),
+      storyLink(`replicas: a b c d e\n${"a crashes\na restarts\n".repeat(100)}`),
+    );
+    await expect(page.locator("raft-story")).toHaveJSProperty("steps", 200);
+    await press(page, "PNG file");
+    await expect(page.getByText("cannot make a PNG of this size")).toBeVisible();
+    expect(warnings).toEqual([expect.stringContaining("Line 1: “Leader”")]);
+  });
+
+  await test.step("a quiz stays a quiz in its tag, in its link, and after an edit in the figure", async () => {
+    const top = "# quiz id=exam\n# From 2024\n";
+    await field(page).fill(`${top}S1: 5 6 7\nS2: 5 8\nS3: 5 8`);
+    await page.getByLabel("Term of entry 3 of S2").fill("8");
+    await expect.soft(field(page)).toHaveValue(`${top}S1: 5 6 7\nS2: 5 8 8\nS3: 5 8\n`);
+    await press(page, "Tag");
+    await expect.soft(page.locator("#wrapped")).toHaveValue(/^<raft-logs quiz id="exam">/);
+    await press(page, "Link");
+    const { hash } = new URL(await page.locator("#wrapped").inputValue());
+
+    // Each of these shows the first question, and no other.
+    for (const address of ["./?again", "player.html"]) {
+      await page.goto(address + hash);
+      await expect.soft(page.locator("raft-logs .question")).toHaveCount(1);
+      await expect.soft(page.locator("raft-logs [aria-live] > *")).toHaveCount(0);
+    }
+  });
 });
 
-test("a draft is named by its title, and not by its options", async ({ page }) => {
-  await page.goto("./#story");
-  await field(page).fill("# quiz\n# From 2024\na: 1");
-  await expect(page.locator('option[value^="# quiz"]')).toHaveText("From 2024");
-});
+test("a frame shows the figure that its address names", async ({ page }) => {
+  await test.step("a frame shows the story in its query or its link", async () => {
+    const story = page.locator("raft-story");
+    await page.goto(`player.html?step=2&story=${encodeURIComponent(STORY)}`);
+    await expect(story).toHaveJSProperty("steps", 2);
+    await expect(story).toHaveJSProperty("step", 2);
+    await page.goto(`player.html#${storyLink(STORY)}`);
+    await expect(story).toHaveJSProperty("text", STORY);
+    await page.goto(`player.html#${storyLink("a: 1\nb: 1")}`);
+    await expect(page.getByRole("rowheader")).toHaveText(["a", "b"]);
+    await page.goto("player.html#story.1.x");
+    await expect(page.getByRole("alert")).toContainText("This link cannot be opened");
+  });
 
-test("a quiz stays a quiz in its tag, in its link, and after an edit in the figure", async ({
-  page,
-}) => {
-  const top = "# quiz id=exam\n# From 2024\n";
-  await page.goto("./#story");
-  await field(page).fill(`${top}S1: 5 6 7\nS2: 5 8\nS3: 5 8`);
-  await page.getByLabel("Term of entry 3 of S2").fill("8");
-  await expect.soft(field(page)).toHaveValue(`${top}S1: 5 6 7\nS2: 5 8 8\nS3: 5 8\n`);
-  await press(page, "Tag");
-  await expect.soft(page.locator("#wrapped")).toHaveValue(/^<raft-logs quiz id="exam">/);
-  await press(page, "Link");
-  const { hash } = new URL(await page.locator("#wrapped").inputValue());
+  await test.step("a frame follows a dark system, and wastes no lines on a role or a caption", async () => {
+    await page.setViewportSize({ width: 800, height: 580 });
+    await page.emulateMedia({ colorScheme: "dark" });
+    await page.goto("player.html?paused");
+    const cluster = page.locator("raft-cluster");
+    await expect(cluster).toHaveCSS("color-scheme", "dark");
+    await ready(cluster);
+    await call(cluster, ({ controller }) => controller.showTab("table"));
+    const lines = await page
+      .getByRole("cell", { name: "follower" })
+      .first()
+      .evaluate((cell) => {
+        const range = new Range();
+        range.selectNodeContents(cell);
+        return range.getClientRects().length;
+      });
+    expect(lines).toBe(1);
 
-  // Each of these shows the first question, and no other.
-  for (const address of ["./?again", "player.html"]) {
-    await page.goto(address + hash);
-    await expect.soft(page.locator("raft-logs .question")).toHaveCount(1);
-    await expect.soft(page.locator("raft-logs [aria-live] > *")).toHaveCount(0);
-  }
-});
+    await page.goto('player.html?parts=guide&scenario={"story":[{"say":"Short."}]}');
+    const caption = await page.getByText("Short.").boundingBox();
+    const next = await page.getByRole("button", { name: "Next" }).boundingBox();
+    expect(Number(next?.y) - Number(caption?.y)).toBeLessThan(50);
 
-test("the editor keeps its picture during a line, and completes the line only when asked", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto("./");
-  await expect(page.getByRole("link", { name: "Gallery" })).toBeInViewport({ ratio: 1 });
-  await page.getByLabel("Settings of the page").click();
-  await page.getByRole("link", { name: "For teachers" }).click();
-  const first = page.locator("raft-teachers").getByRole("link").first();
-  await expect(first).toHaveAttribute("href", "docs/cluster.html");
-  await page.getByRole("link", { name: "Write a story" }).click();
-  await field(page).fill(`${STORY}\n`);
-  await expect(page.locator(".result .current")).toContainText("down");
-  const { keyboard } = page;
-  const list = page.getByRole("listbox", { name: "Suggestions" });
-  await keyboard.type("B rest");
-  await expect(page.locator(".result[inert] .picture")).toBeVisible();
-  expect(await violations(page)).toEqual([]);
-  await keyboard.press("ArrowDown");
-  await keyboard.press("Enter");
-  await expect(field(page)).toHaveValue(/\nB restarts ?$/);
-  await keyboard.type("\nA sends to ");
-  await list.getByRole("option", { name: "C", exact: true }).click();
-  await expect(field(page)).toHaveValue(/\nA sends to C ?$/);
-  await expect(page.locator(".result:not([inert])")).toBeVisible();
-  await keyboard.type("\nC cr\n? C ");
-  await expect(field(page)).toHaveValue(/\nC cr\n\? C $/);
-  await expect(page.locator(".lines .asks")).toHaveText("? C");
-  await expect(list).toBeVisible();
-  await field(page).dispatchEvent("keydown", { key: "ArrowDown", isComposing: true });
-  await expect(list.getByRole("option", { selected: true })).toHaveCount(0);
-  await keyboard.press("Tab");
-  await expect(field(page)).not.toBeFocused();
-  await expect(list).toBeHidden();
-});
-
-test("Tab finishes a word, which is no mistake while it has suggestions", async ({ page }) => {
-  await page.goto("./#story");
-  await field(page).fill(`${STORY}\n`);
-  await page.keyboard.type("mar");
-  await expect(page.locator(".result[inert]")).toBeVisible();
-  await expect(page.locator("#mistake, .lines .wrong")).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await expect(page.locator("#mistake")).toBeVisible();
-  await page.keyboard.press("Control+Space");
-  await page.keyboard.press("Tab");
-  await page.keyboard.type("C > next in line");
-  await expect(page.locator(".lines .directs")).toHaveText("mark C > next in line");
-  await expect(page.locator(".result:not([inert])")).toBeVisible();
-  expect(await violations(page)).toEqual([]);
-});
-
-test("the editor shows a doubt once, and saves or copies a PNG that fits a canvas", async ({
-  page,
-}) => {
-  const warnings: string[] = [];
-  page.on(
-    "console",
-    (message) => message.text().startsWith("<raft-") && warnings.push(message.text()),
-  );
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.goto("./#story");
-  await field(page).fill("Leader: 1\nB: 1\nB crashes");
-  await expect(page.getByText("Line 1: “Leader”")).toHaveCount(1);
-  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "PNG file")]);
-  // The width follows the signature and the first chunk's length and name.
-  expect(readFileSync(await file.path()).readUInt32BE(16)).toBe(1520);
-  await press(page, "Copy as PNG");
-  await expect(page.getByText("The picture is on the clipboard.")).toBeVisible();
-  expect(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)).toEqual([
-    "image/png",
-  ]);
-  // The driver loads the core, which makes the link.
-  new Driver();
-  await page.evaluate(
-    (link) => location.assign(`#${link}`),
-    storyLink(`replicas: a b c d e\n${"a crashes\na restarts\n".repeat(100)}`),
-  );
-  await expect(page.locator("raft-story")).toHaveJSProperty("steps", 200);
-  await press(page, "PNG file");
-  await expect(page.getByText("cannot make a PNG of this size")).toBeVisible();
-  expect(warnings).toEqual([expect.stringContaining("Line 1: “Leader”")]);
-});
-
-test("a frame shows the story in its query or its link", async ({ page }) => {
-  // The driver loads the core, which makes the links.
-  new Driver();
-  const story = page.locator("raft-story");
-  await page.goto(`player.html?step=2&story=${encodeURIComponent(STORY)}`);
-  await expect(story).toHaveJSProperty("steps", 2);
-  await expect(story).toHaveJSProperty("step", 2);
-  await page.goto(`player.html#${storyLink(STORY)}`);
-  await expect(story).toHaveJSProperty("text", STORY);
-  await page.goto(`player.html#${storyLink("a: 1\nb: 1")}`);
-  await expect(page.getByRole("rowheader")).toHaveText(["a", "b"]);
-  await page.goto("player.html#story.1.x");
-  await expect(page.getByRole("alert")).toContainText("This link cannot be opened");
-});
-
-test("a frame follows a dark system, and wastes no lines on a role or a caption", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 800, height: 580 });
-  await page.emulateMedia({ colorScheme: "dark" });
-  await page.goto("player.html?paused");
-  const cluster = page.locator("raft-cluster");
-  await expect(cluster).toHaveCSS("color-scheme", "dark");
-  await ready(cluster);
-  await call(cluster, ({ controller }) => controller.showTab("table"));
-  const lines = await page
-    .getByRole("cell", { name: "follower" })
-    .first()
-    .evaluate((cell) => {
-      const range = new Range();
-      range.selectNodeContents(cell);
-      return range.getClientRects().length;
-    });
-  expect(lines).toBe(1);
-
-  await page.goto('player.html?parts=guide&scenario={"story":[{"say":"Short."}]}');
-  const caption = await page.getByText("Short.").boundingBox();
-  const next = await page.getByRole("button", { name: "Next" }).boundingBox();
-  expect(Number(next?.y) - Number(caption?.y)).toBeLessThan(50);
-
-  await page.goto('player.html?parts=guide&scenario={"story":"Go.","rules":["longest-log-wins"]}');
-  await expect(page.locator("raft-guide .flaw")).toContainText("only the lengths");
+    await page.goto(
+      'player.html?parts=guide&scenario={"story":"Go.","rules":["longest-log-wins"]}',
+    );
+    await expect(page.locator("raft-guide .flaw")).toContainText("only the lengths");
+  });
 });

@@ -11,7 +11,7 @@ import { screenOf, svgFileOf } from "../../src/features/authoring/story/pictures
 import { changedRules } from "../../src/features/authoring/story/take-over.js";
 import { THEME } from "../geometry/pictures.js";
 import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
-import { seeds } from "../wide.js";
+import { EVERY_CASE, seeds } from "../wide.js";
 import { illegibleIn, textsIn } from "./lettering.js";
 import { example, FAULTS, LONG_NAMES, perform, randomStory } from "./stories.js";
 
@@ -47,7 +47,7 @@ test("no text of a story overlaps or is clipped, on screen or in a file", async 
   }
 });
 
-for (const seed of seeds(4, 1)) {
+for (const seed of seeds(EVERY_CASE ? 4 : 1, 1)) {
   test(`no text of a random story overlaps or is clipped, seed ${seed}`, { tag: "@wide" }, () =>
     expectLegible(randomStory(seed)),
   );

@@ -32,6 +32,18 @@ Oslo: 1
 "Frankfurt am Main" sends to all
 > They agree.`;
 
+/** A story with two questions, for the content of a tag. */
+export const QUESTIONS = `replicas: A B C
+A wins
+> One.
+put x=1 at A
+A sends to B
+> Two.
+? entry 1 is committed > Is <b> safe?
+? A stores x=2 > Is it 2?
+A crashes
+> Later. ${"This caption is long. ".repeat(20)}`.replace("<", "&lt;");
+
 /** Performs a story, which must play to its end. */
 export function perform(text: string) {
   initSync({ module: readFileSync(new URL("../../pkg/raftarium_bg.wasm", import.meta.url)) });
