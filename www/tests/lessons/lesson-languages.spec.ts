@@ -82,7 +82,7 @@ test("the glossary marks whole terms once, in Chinese and in English", () =>
 /** Shows each step of every `stride`th part, and yields its address. */
 function* everyStep(learner: Learner, stride = 1): Generator<string> {
   for (const [chapter, { parts }] of CHAPTERS.entries()) {
-    for (const part of parts.keys().filter((part) => (chapter + part) % stride === 0)) {
+    for (const part of [...parts.keys()].filter((part) => (chapter + part) % stride === 0)) {
       learner.guide.school.open({ chapter, part });
       for (const step of learner.state.lesson.steps.keys()) {
         learner.guide.show(step);
