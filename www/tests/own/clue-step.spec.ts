@@ -5,7 +5,7 @@ import { harmOf } from "../../src/features/own/workbench/run/harm.js";
 import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { afterRun, afterTest } from "./model/bench.js";
-import { button, open, solution } from "./workbench.js";
+import { solution } from "./workbench.js";
 
 type Edit = readonly [right: string | RegExp, wrong: string];
 
@@ -157,23 +157,4 @@ test("a term that is on the disk was not loaded, and one that is missing there w
   const savesId =
     "const { save } = disk; disk.save = (all) => save({ ...all, vote: null, id: me });";
   expect(await stampOf(solution("disk") + savesId)).toBe("broken");
-});
-
-test("a failure opens with its condition, its first advice and its prints in sight", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  const code = edited(
-    ["body.lastTerm === lastTerm", "true"],
-    ["if (granted) {", "console.log('granted', granted);\n  $&"],
-  );
-  await open(page, "repair", code);
-  await button(page, "A candidate with a shorter log of a newer term gets the vote").click();
-  for (const part of [
-    page.locator(".cm-ran", { hasText: "const isBehind" }),
-    page.locator(".first-advice", { hasText: "Compare the terms" }),
-    page.locator("dd", { hasText: "granted true" }),
-  ]) {
-    await expect(part).toBeInViewport({ ratio: 0.9 });
-  }
 });

@@ -2,9 +2,9 @@
 
 import type { Stage } from "../../src/base/text/stage-names.js";
 import { expect, test } from "../cluster.js";
-import { textsIn } from "../rendered.js";
+import { textIn, textsIn } from "../rendered.js";
 import { afterTest } from "./model/bench.js";
-import { open, solution } from "./workbench.js";
+import { solution } from "./workbench.js";
 
 /** Shows a named test of a stage's solution with one mistake. */
 function show(stage: Stage, claim: RegExp, right: string | RegExp, wrong: string) {
@@ -19,9 +19,7 @@ test("an entry that is replaced in the middle of the log has its line and its ro
   expect(textsIn(step, ".wrong").at(-1)).toMatch(/entry \d\s*term 1\s*term 2/);
 });
 
-test("an early answer is blamed on the commit, unless nothing was committed", {
-  tag: "@all",
-}, async () => {
+test("an early answer is blamed on the commit, unless nothing was committed", async () => {
   const [claim, reply] = [/^The leader logs, commits/, "reply(client, command, apply(command));"];
   const committed = await show(
     "replication",
@@ -39,11 +37,15 @@ test("an early answer is blamed on the commit, unless nothing was committed", {
   expect(proposed.marked).toBe(reply);
 });
 
-test("a malformed answer has its line, and no tick", async ({ page }) => {
-  await open(page, "store", solution("store").replace('"read_ok"', '"write_ok"'));
-  await page.getByRole("button", { name: /^A read returns the/ }).click();
-  await expect(page.locator(".cm-amber")).toContainText("reply(from");
-  await expect(page.locator("raft-workbench-cluster .card")).toContainText('✕ "write_ok"');
+test("a malformed answer has its line, and no tick", async () => {
+  const { marked, red, card } = await show(
+    "store",
+    /^A read returns the/,
+    '"read_ok"',
+    '"write_ok"',
+  );
+  expect([marked, red]).toEqual([expect.stringContaining("reply(from"), undefined]);
+  expect(card).toContain('✕ "write_ok"');
 });
 
 test("a misdirected answer has its line", async () => {
@@ -51,9 +53,7 @@ test("a misdirected answer has its line", async () => {
   expect(marked).toContain('reply("nowhere"');
 });
 
-test("lost state is blamed on the save that lacks it, and not on one that has it", {
-  tag: "@all",
-}, async () => {
+test("lost state is blamed on the save that lacks it, and not on one that has it", async () => {
   const [claim, vote] = [/^A granted vote survives/, /vote = from;\s+persist\(\);/];
   const save = "disk.save({ term, vote: null, log });";
   expect((await show("disk", claim, vote, `$&\n${save}`)).marked).toBe(save);
@@ -124,3 +124,58 @@ for (const [stage, claim, right, wrong] of [
     expect((await show(stage, claim, right, wrong)).red).toContain(wrong.trim());
   });
 }
+
+for (const [stage, claim, right, wrong, marked] of [
+  [
+    "disk",
+    /^A granted vote survives/,
+    /vote = from;\s+persist\(\);/,
+    "vote = from;",
+    "vote = from;",
+  ],
+  [
+    "elections",
+    /^A heartbeat from an earlier term/,
+    /if \(body.term < term\).*/,
+    "",
+    'role = "follower";',
+  ],
+  [
+    "clients",
+    /^A replaced leader answers no read/,
+    "else propose(",
+    'else if (command.type === "read") reply(client, command, apply(command));\nelse propose(',
+    expect.stringMatching(/^else if/),
+  ],
+] as const) {
+  test(`the test ${claim.source.slice(1)} leads to its line`, async () => {
+    expect((await afterTest(solution(stage).replace(right, wrong), stage, claim)).marked).toEqual(
+      marked,
+    );
+  });
+}
+
+test("code that notices the instruments keeps its run, and gets no false marks", async () => {
+  const votesTwice = solution("elections").replace(" && (vote === null || vote === from)", "");
+  const showVote = async (code: string) => {
+    const shown = await afterTest(code, "elections", /^A second candidate/);
+    expect(shown.heading).toBe("n3 voted twice in one term");
+    return shown;
+  };
+  const random = await showVote(
+    votesTwice.replace("return { term,", "Math.random(); return { term,"),
+  );
+  expect(textsIn(random.calls, "button")).toContain("onVote");
+  expect(random.marked).toBeUndefined();
+  const printed = await showVote(`${votesTwice}console.log(String(onVote).length);`);
+  expect(textIn(printed.calls)).toContain("can’t be shown");
+  expect(printed.ran?.size).toBe(0);
+});
+
+test("a request without an answer opens at its commit, and blames no line", async () => {
+  const code = solution("replication").replace("reply(client, command, result)", "");
+  const shown = await afterTest(code, "replication", /^The leader logs, commits/);
+  expect(shown.heading).toContain("served no");
+  expect(textsIn(shown.calls, "button")).toContain("commitUpTo");
+  expect(shown.marked).toBeUndefined();
+});

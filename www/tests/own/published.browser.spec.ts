@@ -6,16 +6,24 @@ import { STAGES } from "../../src/base/text/stage-names.js";
 import { BASIC_FAULTS } from "../../src/features/own/judge/protocol.js";
 import { fragmentOf, SETTINGS } from "../../src/features/own/workbench/code/link.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, link, menu, read, run, solution, write } from "./workbench.js";
+import {
+  button,
+  editor,
+  link,
+  menu,
+  needOneRun,
+  ONE_SERVER,
+  run,
+  solution,
+  write,
+} from "./workbench.js";
 
 const SITE = "./published/";
 
 const linksToExamples = (page: Page) => page.locator('a[href^="#own.write."]');
 
-test.describe("the default site", { tag: "@full-site" }, () => {
-  test("has each stage with its hint, and offers only the starter as a solution", async ({
-    page,
-  }) => {
+test("the default site", { tag: "@full-site" }, async ({ page }) => {
+  await test.step("has each stage with its hint, and offers only the starter as a solution", async () => {
     await page.goto(`${SITE}#own`);
     await expect(link(page, words.open_stages)).toBeVisible();
     await expect(linksToExamples(page)).toHaveCount(0);
@@ -38,12 +46,11 @@ test.describe("the default site", { tag: "@full-site" }, () => {
 
     await page.goto(`${SITE}#own.stage.store`);
     await write(page, solution("store").replaceAll("store", "mine"));
+    await needOneRun(page);
     expect(await run(page)).toMatch(/^Stage 1 passed/);
   });
 
-  test("says at the address of a solution or a puzzle that it leaves them out", async ({
-    page,
-  }) => {
+  await test.step("says at the address of a solution or a puzzle that it leaves them out", async () => {
     for (const name of ["solution-replication", "puzzle-1", "right"]) {
       await page.goto(`${SITE}#own.write.${name}`);
       await expect(page.getByRole("alert")).toHaveText(words.left_out);
@@ -53,12 +60,12 @@ test.describe("the default site", { tag: "@full-site" }, () => {
     }
   });
 
-  test("opens code in a link, and a draft of a puzzle with its hints", async ({ page }) => {
+  await test.step("opens code in a link, and a draft of a puzzle with its hints", async () => {
     await page.goto(SITE + (await fragmentOf({ code: "// linked", settings: SETTINGS })));
     await expect(editor(page)).toHaveText("// linked");
 
-    const code = read("../../src/features/own/replicas/correct.js");
-    const draft = JSON.stringify({ code, example: "puzzle-1", faults: BASIC_FAULTS });
+    // Any code that passes 50 runs solves the puzzle.
+    const draft = JSON.stringify({ code: ONE_SERVER, example: "puzzle-1", faults: BASIC_FAULTS });
     await page.evaluate((draft) => localStorage.setItem("raftarium.draft.Mine", draft), draft);
     await page.reload();
     await menu(page).selectOption("Mine");

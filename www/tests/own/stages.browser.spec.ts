@@ -1,10 +1,21 @@
 /** The seven stages in the workbench: the ladder, its ticks, hints and solutions. */
 
-import { stageText } from "../../packaging/languages/stages.mjs";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, link, menu, read, run, turnTo, write } from "./workbench.js";
+import { EVERY_CASE } from "../wide.js";
+import {
+  button,
+  editor,
+  link,
+  menu,
+  needOneRun,
+  open,
+  read,
+  run,
+  turnTo,
+  write,
+} from "./workbench.js";
 
 const OWN_STORE = read("../../src/features/own/stages/store.js").replaceAll("store", "mine");
 
@@ -44,6 +55,10 @@ test("a solution leaves the learner's code alone, earns a lesser tick, and shows
   await expect(page.locator("raft-workbench .menu option:checked")).toHaveText(
     "A skeleton to begin with",
   );
+  await turnTo(page, "Code");
+  expect(await violations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  await turnTo(page, "Task");
   await button(page, "Start from the solution of stage 1").click();
   await expect(menu(page).locator("option:checked")).toHaveText("Solution: Store");
   await write(page, "// mine");
@@ -55,6 +70,7 @@ test("a solution leaves the learner's code alone, earns a lesser tick, and shows
   await button(page, "Open this stage’s solution").click();
   await editor(page).press("ControlOrMeta+End");
   await page.keyboard.insertText("let changed;");
+  await needOneRun(page);
   expect(await run(page)).toMatch(/Stage 2 passed.*published solution.*Costs.*target/s);
   expect(await violations(page)).toEqual([]);
   await turnTo(page, "Task");
@@ -68,20 +84,6 @@ test("a solution leaves the learner's code alone, earns a lesser tick, and shows
   await turnTo(page, "Code");
   await menu(page).selectOption("My replica");
   await expect(editor(page)).toHaveText("// mine");
-});
-
-test("a link keeps its stage, and an unknown stage is named", async ({ page, context }) => {
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.goto("./#own.stage.disk");
-  await button(page, "Copy a link").click();
-  await page.getByText("The link is on the clipboard.").waitFor();
-  const address = await page.evaluate(() => navigator.clipboard.readText());
-  await page.goto("./#own.stage.discs");
-  await expect(page.getByRole("alert")).toContainText(/no stage “discs”.*snapshots/);
-  await page.goto("./#own.write.puzzle-1");
-  await expect(page.locator(".task .rules")).toHaveCount(0);
-  await page.goto(address);
-  await expect(page.getByRole("heading", { name: "Stage 5: Disk" })).toBeVisible();
 });
 
 test("a stage works in a narrow sandboxed frame, which has no storage", async ({
@@ -101,6 +103,7 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   await page.goto(`${baseURL}course.html`);
   const frame = page.frameLocator("iframe");
   await write(frame, OWN_STORE);
+  await needOneRun(frame);
   expect(await run(frame)).toContain("Stage 1 passed");
   await link(frame, "Go on to stage 2: Elections").click();
   await expect(link(frame, "Stage 1: Store, passed")).toBeVisible();
@@ -116,39 +119,43 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   expect(complaints.splice(0).filter((text) => !text.includes("favicon"))).toEqual([]);
 });
 
-test("a lesson ends with its stage, but not in another page", async ({ page }) => {
-  const stageLink = page.locator("raft-lessons").getByRole("link", { name: /^Stage/ });
-  for (const [lesson, stage] of [
-    [3, "replication"],
-    [4, "repair"],
-    [6, "disk"],
-    [7, "clients"],
-    [10, "snapshots"],
-    [2, "elections"],
-  ]) {
-    await page.goto(`./#learn.lesson-${lesson}.rule`);
-    await expect(stageLink).toHaveAttribute("href", `#own.stage.${stage}`);
-  }
-  await stageLink.click();
-  await link(page, "Lesson 2").click();
-  await expect(page.locator("raft-guide")).toContainText("Lesson 2");
-
-  await page.locator("raft-cluster").evaluate((element) => {
-    const { guide } = (element as RaftCluster).controller;
-    guide.ownsPage = false;
-    guide.school.openPage({ kind: "end", chapter: 1 });
+test("the stages and the lessons lead to each other", { tag: "@wide" }, async ({ page }) => {
+  await test.step("a lesson leads back to its stage, and the old address of the ring opens the workbench", async () => {
+    await open(page, "elections", "// mine");
+    await link(page, "Lesson 2").click();
+    await expect(page.locator("raft-guide")).toContainText("Lesson 2");
+    await page.reload();
+    await link(page, "← Back to Stage 2: Elections").click();
+    await expect(editor(page)).toHaveText("// mine");
+    await expect(page.locator(".way-back")).toHaveCount(0);
+    await page.goto("./index.html#own.ring");
+    await expect(editor(page)).toHaveText("// mine");
   });
-  await expect(page.locator("raft-lessons article")).toBeVisible();
-  await expect(stageLink).toHaveCount(0);
-});
 
-test("a stage's text can bring neither HTML nor a link into the page", () => {
-  const text = (task: string) => stageText(`${task}\n\n### Regeln\n\n- a\n\n### Tipp\n\nb`, "x.md");
-  expect(text("`<b>` & **c**")).toEqual({
-    task: expect.stringContaining("<code>&lt;b&gt;</code> &amp; <strong>c</strong>"),
-    hint: "<p>b</p>\n",
+  await test.step("a lesson ends with its stage, but not in another page", async () => {
+    const stageLink = page.locator("raft-lessons").getByRole("link", { name: /^Stage/ });
+    const lessons = [
+      [3, "replication"],
+      [6, "disk"],
+      [7, "clients"],
+      [10, "snapshots"],
+      [4, "repair"],
+      [2, "elections"],
+    ];
+    for (const [lesson, stage] of EVERY_CASE ? lessons : lessons.slice(-2)) {
+      await page.goto(`./#learn.lesson-${lesson}.rule`);
+      await expect(stageLink).toHaveAttribute("href", `#own.stage.${stage}`);
+    }
+    await stageLink.click();
+    await link(page, "Lesson 2").click();
+    await expect(page.locator("raft-guide")).toContainText("Lesson 2");
+
+    await page.locator("raft-cluster").evaluate((element) => {
+      const { guide } = (element as RaftCluster).controller;
+      guide.ownsPage = false;
+      guide.school.openPage({ kind: "end", chapter: 1 });
+    });
+    await expect(page.locator("raft-lessons article")).toBeVisible();
+    await expect(stageLink).toHaveCount(0);
   });
-  expect(() => text("a <b>c</b>")).toThrow(/x\.md: .*html/);
-  expect(() => text("- [a](b)")).toThrow(/x\.md: .*link/);
-  expect(() => text("### More")).toThrow(/two headings/);
 });

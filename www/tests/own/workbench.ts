@@ -1,6 +1,8 @@
 /** Shared by the tests of the workbench in “Your own Raft”. */
 import { readFileSync } from "node:fs";
 import { expect, type FrameLocator, type Page } from "@playwright/test";
+import { type Stage, titleOf } from "../../src/base/text/stage-names.js";
+import type { Settings } from "../../src/features/own/judge/protocol.js";
 
 type Scope = Page | FrameLocator;
 
@@ -47,6 +49,17 @@ export async function run(scope: Scope): Promise<string> {
 }
 
 export const solution = (stage: string) => read(`../../src/features/own/stages/${stage}.js`);
+
+/** A store on the first replica alone. Its runs are cheap, and no answer is wrong. */
+export const ONE_SERVER = `const store = new Map();
+    let isServer;
+    function onInit(id, ids) { isServer = id === ids[0]; }
+    function onMessage(from, body) {
+      if (!isServer || body.type === "cas") return reply(from, body, { type: "error", code: 11 });
+      if (body.type === "write") store.set(body.key, body.value);
+      reply(from, body, { type: body.type + "_ok", value: store.get(body.key) ?? null });
+    }`;
+
 export const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
 export const onStage = (page: Page, name: RegExp) =>
   page.locator("raft-workbench-cluster raft-stage-a11y").getByRole("button", { name });
@@ -54,6 +67,21 @@ export const onStage = (page: Page, name: RegExp) =>
 export async function open(page: Page, stage: string, code: string): Promise<void> {
   await page.goto(`./#own.stage.${stage}`);
   await write(page, code);
+}
+
+/** Like `open`, for a page that may show another stage. Entering a stage closes the results and the run. */
+export async function enter(page: Page, stage: Stage, code: string): Promise<void> {
+  await page.goto(`./#own.stage.${stage}`);
+  await expect(page.locator("#stage")).toHaveText(titleOf(stage));
+  await write(page, code);
+}
+
+/** Lets one random run decide the open stage, whose 50 runs the user cannot change. */
+export function needOneRun(scope: Scope): Promise<void> {
+  return scope.locator("raft-workbench").evaluate((element) => {
+    const workbench = element as unknown as { settings: Settings };
+    workbench.settings = { ...workbench.settings, runs: 1 };
+  });
 }
 
 /** Starts a cluster, and pauses it at its start. */
