@@ -18,53 +18,59 @@ async function openSwitches(page: Page): Promise<Locator> {
   return cluster;
 }
 
-test("switches mark the world, follow time, and are kept by a link", async ({ page }) => {
+test("flaws and variants are switched on and off", async ({ page }) => {
   const cluster = await openSwitches(page);
-  const mark = cluster.locator("raft-flaw").getByRole("note");
-  const on = cluster.getByRole("switch", { checked: true });
-  await expect(cluster.getByRole("switch").nth(8)).toBeInViewport();
-  await cluster.getByRole("switch", { name: "every candidate that asks" }).press("Space");
-  await expect(mark).toHaveText("Planted flaw: a replica votes for every candidate that asks");
-  await expect(cluster.getByRole("button", { name: "Fix all" })).toBeInViewport();
-  const half = cluster.getByRole("switch", { name: "Half of the voters" });
-  await half.click();
-  await expect(mark).toHaveText("2 planted flaws");
-  await expect(half).toHaveAccessibleDescription(/Raft §5.2.*odd number of voters/);
-  expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
 
-  await goTo(cluster, 800_000);
-  await cluster.getByRole("button", { name: "Fix all" }).click();
-  await expect(mark).toContainText("its damage may remain");
-  await expect(on).toHaveCount(0);
-  await goTo(cluster, 700_000);
-  await expect(on).toHaveCount(2);
-  const link = await call(cluster, (element) => element.link);
-  await goTo(cluster, 500_000);
-  await expect(mark).toHaveCount(0);
+  await test.step("switches mark the world, follow time, and are kept by a link", async () => {
+    const mark = cluster.locator("raft-flaw").getByRole("note");
+    const on = cluster.getByRole("switch", { checked: true });
+    await expect(cluster.getByRole("switch").nth(8)).toBeInViewport();
+    await cluster.getByRole("switch", { name: "every candidate that asks" }).press("Space");
+    await expect(mark).toHaveText("Planted flaw: a replica votes for every candidate that asks");
+    await expect(cluster.getByRole("button", { name: "Fix all" })).toBeInViewport();
+    const half = cluster.getByRole("switch", { name: "Half of the voters" });
+    await half.click();
+    await expect(mark).toHaveText("2 planted flaws");
+    await expect(half).toHaveAccessibleDescription(/Raft §5.2.*odd number of voters/);
+    expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
 
-  await page.goto("about:blank");
-  await openPage(page, link);
-  await expect(mark).toHaveText("2 planted flaws");
-});
+    await goTo(cluster, 800_000);
+    await cluster.getByRole("button", { name: "Fix all" }).click();
+    await expect(mark).toContainText("its damage may remain");
+    await expect(on).toHaveCount(0);
+    await goTo(cluster, 700_000);
+    await expect(on).toHaveCount(2);
+    const link = await call(cluster, (element) => element.link);
+    await goTo(cluster, 500_000);
+    await expect(mark).toHaveCount(0);
 
-test("a variant starts a new cluster, and is kept by a link", async ({ page }) => {
-  const cluster = await openSwitches(page);
-  const marks = cluster.locator("raft-flaw").getByRole("note");
-  await cluster.getByRole("switch", { name: "lowers its next index by one" }).click();
-  await expect(marks).toHaveText([/Variant of Raft: after a rejection/]);
-  await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
-  const both = [/Planted flaw: a voter compares only the lengths/, /Variant of Raft/];
-  await expect(marks).toHaveText(both);
-  await goTo(cluster, 700_000);
-  const link = await call(cluster, (element) => element.link);
-  await cluster.getByRole("switch", { name: "votes for every candidate" }).click();
-  await expect(marks.first()).toContainText("2 planted flaws");
-  await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
-  await expect(marks.first()).toContainText("votes for every candidate");
+    await page.goto("about:blank");
+    await openPage(page, link);
+    await expect(mark).toHaveText("2 planted flaws");
+  });
 
-  await page.goto("about:blank");
-  await openPage(page, link);
-  await expect(marks).toHaveText(both);
+  await test.step("a variant starts a new cluster, and is kept by a link", async () => {
+    await call(cluster, (element) => element.open("first-election"));
+    await goTo(cluster, 600_000);
+    await call(cluster, ({ controller }) => controller.showTab("flaws"));
+    const marks = cluster.locator("raft-flaw").getByRole("note");
+    await expect(marks).toHaveCount(0);
+    await cluster.getByRole("switch", { name: "lowers its next index by one" }).click();
+    await expect(marks).toHaveText([/Variant of Raft: after a rejection/]);
+    await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
+    const both = [/Planted flaw: a voter compares only the lengths/, /Variant of Raft/];
+    await expect(marks).toHaveText(both);
+    await goTo(cluster, 700_000);
+    const link = await call(cluster, (element) => element.link);
+    await cluster.getByRole("switch", { name: "votes for every candidate" }).click();
+    await expect(marks.first()).toContainText("2 planted flaws");
+    await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
+    await expect(marks.first()).toContainText("votes for every candidate");
+
+    await page.goto("about:blank");
+    await openPage(page, link);
+    await expect(marks).toHaveText(both);
+  });
 });
 
 test("the manual's experiment loses a write, and the page names the rule", async ({
