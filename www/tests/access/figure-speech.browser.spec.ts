@@ -29,9 +29,9 @@ async function announced(cluster: Locator): Promise<string[]> {
   return (await regions.allTextContents()).map((text) => text.trim()).filter(Boolean);
 }
 
-test("a figure speaks only when the reader turns to it", { tag: "@wide" }, async ({
-  sharedPage: page,
-}) => {
+test("a figure has its names, and speaks only when the reader turns to it", {
+  tag: "@wide",
+}, async ({ sharedPage: page }) => {
   const cluster = await host(page, FIGURE);
 
   await test.step("a poster's caption is in the stage's name, and the drawn votes are in the replicas' names", async () => {
@@ -83,9 +83,7 @@ test("a figure speaks only when the reader turns to it", { tag: "@wide" }, async
     await expect.poll(() => before?.textContent()).toBe("Mine.");
     await expect(cluster.getByText("press Play")).toHaveCount(0);
   });
-});
 
-test("Tab may reach a figure before it is in view", async ({ sharedPage: page }) => {
   await test.step("a figure that gets the focus before it has its poster announces the caption", async () => {
     await host(page, `${FIGURE}${GAP}${FIGURE}`);
     const cluster = page.locator("raft-cluster").last();

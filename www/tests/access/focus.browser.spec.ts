@@ -10,22 +10,20 @@ async function expectFocusIn(cluster: Locator): Promise<void> {
   expect(await cluster.evaluate((element) => element === document.activeElement)).toBe(true);
 }
 
-test("“Undo” keeps the focus when nothing is left to undo", async ({ sharedPage: page }) => {
-  await page.setViewportSize(SIZES.window);
-  const cluster = await openAsVisitor(page);
-  await goTo(cluster, 500_000);
-  await button(cluster, "Put").click();
-  const undo = button(cluster, "Undo");
-  await expect(undo).toBeEnabled();
-  await undo.press("Enter");
-  await expect(undo).toBeDisabled();
-  await expectFocusIn(cluster);
-  await expect(undo).toBeFocused();
-});
+test("the cluster keeps the focus, unless the reader leaves it", async ({ sharedPage: page }) => {
+  await test.step("“Undo” keeps the focus when nothing is left to undo", async () => {
+    await page.setViewportSize(SIZES.window);
+    const cluster = await openAsVisitor(page);
+    await goTo(cluster, 500_000);
+    await button(cluster, "Put").click();
+    const undo = button(cluster, "Undo");
+    await expect(undo).toBeEnabled();
+    await undo.press("Enter");
+    await expect(undo).toBeDisabled();
+    await expectFocusIn(cluster);
+    await expect(undo).toBeFocused();
+  });
 
-test("an embedded cluster keeps the focus, unless the reader leaves it", async ({
-  sharedPage: page,
-}) => {
   const cluster = await embed(page, "window");
 
   await test.step("the focus survives another width, also behind a dialog", async () => {

@@ -93,7 +93,9 @@ test("a host's text has room for the element at each level", async ({ sharedPage
   });
 });
 
-test("a step and a seek show where the reader is", async ({ sharedPage: page }) => {
+test("an embedded cluster shows its reader what each move has done", async ({
+  sharedPage: page,
+}) => {
   const cluster = await embed(page, "window", BY_EVENTS);
 
   await test.step("a wide element keeps the narration in sight beside a named step", async () => {
@@ -114,10 +116,8 @@ test("a step and a seek show where the reader is", async ({ sharedPage: page }) 
     expect((dashed.x - whole.x) / whole.width).toBeCloseTo(0.25);
     expect(dashed.width / whole.width).toBeCloseTo(0.25);
   });
-});
 
-test("a reader crashes a replica in a frame, and asks why", async ({ sharedPage: page }) => {
-  const cluster = await embed(page, "frame");
+  await embed(page, "frame");
 
   await test.step("a new reader is invited to click, and hears of the result while the panel stays closed", async () => {
     const invitation = cluster.getByText("Click a replica, then Crash.");
