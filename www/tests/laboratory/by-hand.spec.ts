@@ -1,6 +1,5 @@
 /** Runs by hand, in which the reader delivers each message. */
-import { readFileSync } from "node:fs";
-import type { Locator, Page } from "@playwright/test";
+
 import { checkFigure } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
@@ -11,18 +10,11 @@ import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
-import { call, expect, laidOut, openAsVisitor, view } from "../cluster.js";
-import { boxOf } from "../looks.js";
-import { openHelp } from "../menus.mjs";
+import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
-import { generator, seeds } from "../wide.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
-import { buttonOf, ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "./moves.js";
-
-/** The command line gives this digest for the saved link of Figure 8. */
-const DIGEST = /by-hand\.link (\w+)/.exec(
-  readFileSync(new URL("../../../tests/saved/files/digests", import.meta.url), "utf8"),
-)?.[1];
+import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "./moves.js";
 
 function begin(lab: Laboratory, source: Parameters<Laboratory["open"]>[0] = "by-hand"): void {
   lab.controller.pace.speed = 0.1;
@@ -209,10 +201,10 @@ test("the scenario's own caption stays at its move in a figure for the guide", (
   expect(checkFigure(figure, 1, true)).toEqual([]);
 });
 
-for (const seed of seeds(3, 1)) {
-  test(`random moves are all told, and no sentence has a number or a promise, with seed ${seed}`, ({
-    lab,
-  }) => {
+for (const seed of seeds(EVERY_CASE ? 3 : 1, 1)) {
+  test(`random moves are all told, and no sentence has a number or a promise, with seed ${seed}`, {
+    tag: "@wide",
+  }, ({ lab }) => {
     const below = generator(seed);
     const { controller } = lab;
     begin(lab);
@@ -269,122 +261,4 @@ test("a delivery in a timed run is told by its kind, sender and receiver", ({ la
   expect(lab.journal).toMatch(
     new RegExp(`The message “.+” from R${message?.from} to R${message?.to} is delivered`),
   );
-});
-
-async function openByHand(page: Page): Promise<Locator> {
-  const cluster = await openAsVisitor(page, "?scenario=by-hand");
-  await expect(buttonOf(cluster, "t1")).toBeVisible();
-  return cluster;
-}
-
-async function expectMoves(cluster: Locator, count: number): Promise<void> {
-  await expect
-    .poll(() => call(cluster, ({ controller }) => controller.state.frame?.view.events))
-    .toBe(count);
-}
-
-test("“Help” leads to the run by hand, where Figure 8 takes 43 clicks", async ({ page }) => {
-  const cluster = await openAsVisitor(page);
-  await openHelp(cluster, "Cause faults");
-  await cluster.getByRole("button", { name: "Deliver each message yourself" }).click();
-  for (const [done, move] of FIGURE_8.split(" ").entries()) {
-    await buttonOf(cluster, move).click();
-    await expectMoves(cluster, done + 1);
-  }
-  const { replicas } = await view(cluster);
-  expect(replicas.map(({ log }) => log.terms.join(""))).toEqual(["1", "1", "2", "", "2"]);
-  expect(await call(cluster, ({ simulation }) => simulation?.digest())).toBe(DIGEST);
-  await expect(cluster.getByRole("button", { name: /Cut off|Heal/ })).toHaveCount(0);
-});
-
-test("the long sentence about a flaw covers no move", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
-  const cluster = await openByHand(page);
-  await call(cluster, ({ controller }) =>
-    controller.attempt({ break_rule: { flaw: "commits-older-term" } }),
-  );
-  for (const move of FIGURE_8.split(" ").slice(0, 32)) {
-    await buttonOf(cluster, move).click();
-  }
-  const sentence = cluster.locator("raft-now .narration");
-  await expect(sentence).toContainText("commits-older-term");
-  const { y, height } = await boxOf(sentence);
-  expect(y + height).toBeLessThanOrEqual((await boxOf(cluster.locator("raft-network"))).y);
-});
-
-test("Figure 8 can be played by keyboard, and the focus stays in the list", async ({ page }) => {
-  const cluster = await openByHand(page);
-  const isFocused = (button: Locator) => button.evaluate((it) => it.matches(":focus"));
-  const inList = cluster.locator("raft-messages [role=row] :focus");
-  const inReplicas = cluster.getByRole("grid", { name: /^Replicas/ }).locator(":focus");
-  await buttonOf(cluster, "t1").focus();
-  for (const [done, move] of FIGURE_8.split(" ").entries()) {
-    const button = buttonOf(cluster, move);
-    const isDelivery = move.includes(">");
-    while ((await (isDelivery ? inList : inReplicas).count()) === 0) {
-      await page.keyboard.press(isDelivery ? "Tab" : "Shift+Tab");
-    }
-    while (!(await button.evaluate((it) => it.closest("[role=row]")?.matches(":focus-within")))) {
-      await page.keyboard.press("ArrowDown");
-    }
-    while (!(await isFocused(button))) {
-      await page.keyboard.press("ArrowRight");
-    }
-    await page.keyboard.press("Enter");
-    await expectMoves(cluster, done + 1);
-    await expect(isDelivery ? inList : inReplicas).toHaveCount(1);
-  }
-  expect(await call(cluster, ({ simulation }) => simulation?.digest())).toBe(DIGEST);
-});
-
-test("a row tells its content, and its menu duplicates it", async ({ page }) => {
-  const cluster = await openByHand(page);
-  await buttonOf(cluster, "t1").click();
-  await buttonOf(cluster, "c5").click();
-  await expect(buttonOf(cluster, "1>2")).toHaveAccessibleName(
-    "Deliver: RequestVote from R1 to R2, term 1: Vote for me in term 1?",
-  );
-  await expect(cluster.getByRole("button", { name: /^R5 is down/ })).toBeDisabled();
-  await cluster.getByRole("button", { name: "RequestVote from R1 to R3: actions" }).click();
-  await cluster.getByRole("button", { name: /^Duplicate/ }).click();
-  await expect(cluster.getByRole("heading", { name: "5 messages wait" })).toBeVisible();
-  await cluster.getByRole("button", { name: "Drop all" }).click();
-  await expect(cluster.getByRole("heading", { name: "No message waits" })).toBeVisible();
-  await cluster.locator("raft-network").getByRole("button", { name: "Undo" }).click();
-  await expect(cluster.getByRole("heading", { name: "5 messages wait" })).toBeVisible();
-});
-
-for (const [width, height] of [
-  [360, 740],
-  [390, 750],
-] as const) {
-  test(`at ${width} px, the picture and three rows are in view together`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    const cluster = await openByHand(page);
-    await buttonOf(cluster, "t1").click();
-    await laidOut(cluster);
-    const stage = await boxOf(cluster.locator("raft-stage"));
-    const third = await boxOf(cluster.locator("raft-messages [role=row]").nth(2));
-    const line = await boxOf(cluster.locator("div.line"));
-    expect(line.y).toBeLessThan(stage.y);
-    expect(third.y + third.height - line.y).toBeLessThanOrEqual(height);
-  });
-}
-
-test("a tag has the panel by default only at the level all", async ({ page }) => {
-  await openAsVisitor(page);
-  await page.evaluate(() => {
-    document.body.innerHTML = ['level="all"', 'level="steps"', 'level="steps" parts="ring network"']
-      .map(
-        (attributes) =>
-          `<raft-cluster scenario="by-hand" ${attributes} style="height: auto"></raft-cluster>`,
-      )
-      .join("");
-  });
-  for (const [at, count] of [1, 0, 1].entries()) {
-    const cluster = page.locator("raft-cluster").nth(at);
-    await cluster.scrollIntoViewIfNeeded();
-    await expect(cluster.getByText("Nothing happens by itself").first()).toBeVisible();
-    await expect(buttonOf(cluster, "t1")).toHaveCount(count);
-  }
 });

@@ -9,12 +9,12 @@ import {
   goTo,
   openAsVisitor,
   openPage,
-  speedUp,
   test,
   view,
 } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
+import { reopen } from "./screen.js";
 
 const CONTROLS_MAX = { closed: 34, open: 40 };
 
@@ -44,51 +44,83 @@ async function branchOff(cluster: Locator): Promise<void> {
   await expect(cluster.getByRole("treeitem")).toHaveCount(2);
 }
 
-test("few controls are in view, and no name occurs twice", async ({ page }) => {
+test("the laboratory has few controls, and leaves room for its answers", async ({ page }) => {
   const cluster = await openAsVisitor(page, "?scenario=minority-partition");
-  const expectCalm = async (state: string) => {
-    const names = await controls(page);
-    test.info().annotations.push({ type: state, description: String(names.length) });
-    expect(names, state).toEqual(
-      expect.arrayContaining([
-        "Laboratory",
-        "Put",
-        "Tools",
-        "Explain",
-        "Start again",
-        "Help",
-        expect.stringMatching(/^Speed/),
-      ]),
-    );
-    const panel = names.includes("Close the panel") ? "open" : "closed";
-    expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX[panel]);
-    expect(names, state).toEqual([...new Set(names)]);
-  };
-  await expect(opener(cluster, "Tools")).toBeVisible();
-  await expect(cluster.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
-  await expectCalm("playing");
-  await goTo(cluster, 2_000_000);
-  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
-  await expectCalm("paused, with a partition");
-  await call(cluster, (element) => element.inspect({ kind: "replica", id: 3 }));
-  await expect(cluster.locator("raft-why")).toBeVisible();
-  await expectCalm("a replica selected");
-  await branchOff(cluster);
-  await expectCalm("with a branch");
-  await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
-  await showTab(cluster, "Settings");
-  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
-  await expectCalm("with a branch, a partition and a tool");
-  // The stage has the room that the controls left.
-  expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);
-  await call(cluster, (element) => element.select([1, 3, 4]));
-  for (const width of [960, 1160, 1280]) {
-    await page.setViewportSize({ width, height: 800 });
-    const partition = await boxOf(cluster.locator("raft-partition"));
-    expect(overlap(partition, await boxOf(cluster.locator(".cluster > .top"))), `${width}`).toBe(
-      false,
-    );
-  }
+
+  await test.step("few controls are in view, and no name occurs twice", async () => {
+    const expectCalm = async (state: string) => {
+      const names = await controls(page);
+      test.info().annotations.push({ type: state, description: String(names.length) });
+      expect(names, state).toEqual(
+        expect.arrayContaining([
+          "Laboratory",
+          "Put",
+          "Tools",
+          "Explain",
+          "Start again",
+          "Help",
+          expect.stringMatching(/^Speed/),
+        ]),
+      );
+      const panel = names.includes("Close the panel") ? "open" : "closed";
+      expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(
+        CONTROLS_MAX[panel],
+      );
+      expect(names, state).toEqual([...new Set(names)]);
+    };
+    await expect(opener(cluster, "Tools")).toBeVisible();
+    await expect(cluster.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+    await expectCalm("playing");
+    await goTo(cluster, 2_000_000);
+    await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
+    await expectCalm("paused, with a partition");
+    await call(cluster, (element) => element.inspect({ kind: "replica", id: 3 }));
+    await expect(cluster.locator("raft-why")).toBeVisible();
+    await expectCalm("a replica selected");
+    await branchOff(cluster);
+    await expectCalm("with a branch");
+    await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
+    await showTab(cluster, "Settings");
+    await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeEnabled();
+    await expectCalm("with a branch, a partition and a tool");
+    // The stage has the room that the controls left.
+    expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);
+    await call(cluster, (element) => element.select([1, 3, 4]));
+    for (const width of [960, 1160, 1280]) {
+      await page.setViewportSize({ width, height: 800 });
+      const partition = await boxOf(cluster.locator("raft-partition"));
+      expect(overlap(partition, await boxOf(cluster.locator(".cluster > .top"))), `${width}`).toBe(
+        false,
+      );
+    }
+  });
+
+  await test.step("a branch leaves room for “Why?”, and a replica's variables keep off the logs", async () => {
+    await reopen(cluster, "minority-partition", 2_000_000);
+    await branchOff(cluster);
+    await cluster.getByRole("button", { name: "Close the panel" }).click();
+    const menu = cluster.locator("raft-action-menu");
+    const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();
+    for (const id of [1, 2, 4, 5, 3]) {
+      await clickOnStage(cluster, id);
+      await menu.getByRole("menuitem", { name: "Variables" }).click();
+      const { x, width } = await boxOf(menu);
+      expect(x + width, `R${id}`).toBeLessThan((await boxOf(cell)).x);
+      await menu.getByRole("button", { name: "Close" }).click();
+    }
+    await showTab(cluster, "Why?");
+    const panel = await boxOf(cluster.locator("raft-side-panel"));
+    expect(panel.height).toBeGreaterThan(0.8 * (await boxOf(cluster.locator(".sides"))).height);
+    await expect(cluster.locator("raft-why .cause").last()).toBeInViewport({ ratio: 1 });
+
+    // The first click chooses a branch, and its four buttons appear in one row.
+    await cluster.getByRole("treeitem").first().click();
+    const buttons = cluster.locator("raft-branches").getByRole("button");
+    await expect(buttons).toHaveText(["Show", "Compare", "Rename", "Delete"]);
+    const rows = await Promise.all((await buttons.all()).map(async (it) => (await boxOf(it)).y));
+    expect(new Set(rows).size).toBe(1);
+    expect(await boxOf(cluster.locator("raft-side-panel"))).toEqual(panel);
+  });
 });
 
 test("every line of the menus does what it says", async ({ page, context }) => {
@@ -180,145 +212,77 @@ test("every line of the menus does what it says", async ({ page, context }) => {
   expect([...unused]).toEqual([]);
 });
 
-test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }) => {
+test("the menus open over the page", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  const parts = {
-    "View:": "raft-view-menu",
-    Share: "raft-share",
-    Tools: "raft-tools-menu",
-    "Time:": "raft-transport",
-    "Scenario:": "raft-scenario-picker",
-    [MORE]: "raft-more-menu",
-  };
-  for (const [name, part] of Object.entries(parts)) {
-    await page.setViewportSize({ width: name === MORE ? 360 : 1280, height: 740 });
-    const button = opener(cluster, name);
-    const list = button.locator(":scope + [popover]");
-    await button.scrollIntoViewIfNeeded();
-    await button.press("Enter");
-    await expect(list, name).toBeInViewport({ ratio: 1 });
-    if (name === "Scenario:") {
-      await expect(list.getByRole("searchbox")).toBeFocused();
-    }
-    await page.keyboard.press("ArrowDown");
-    await expect(
-      list.locator("button, input[type=range]").and(page.locator(":focus")),
-      name,
-    ).toHaveCount(1);
-    expect(await violations(page, { within: ["raft-cluster", part] }), name).toEqual([]);
+
+  await test.step("what is seldom needed to start opens over the page, and closes by itself", async () => {
+    const stage = cluster.locator("raft-stage");
+    const before = await stage.boundingBox();
+    const seed = cluster.getByLabel("Seed", { exact: true });
+    await expect(seed).toBeHidden();
+    await openMenu(cluster, "Scenario:");
+    await expect(seed).toBeVisible();
+    expect(await stage.boundingBox()).toEqual(before);
     await page.keyboard.press("Escape");
-    await expect(list, name).toBeHidden();
-    await expect(button, name).toBeFocused();
-  }
-});
-
-test("“Regions” is offered once there are several", async ({ page }) => {
-  const cluster = await openPage(page);
-  const regions = async () =>
-    (await openMenu(cluster, "View:")).getByRole("button", { name: "Regions" });
-  await expect(await regions()).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await call(cluster, (it) =>
-    it.open({ replicas: 3, network: { latency: { fixed: { us: 60_000 } } } }),
-  );
-  await (await regions()).click();
-  await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Regions");
-});
-
-test("scenarios are found by their words", async ({ sharedPage: page }) => {
-  const cluster = await openPage(page);
-  await showTab(cluster, "Table");
-  const list = await openMenu(cluster, "Scenario:");
-  const scenarios = list.locator("button[value]");
-  const field = list.getByRole("searchbox");
-  // The title of this scenario does not say what it is about.
-  await field.fill("LEASE clock");
-  await expect(scenarios.and(list.locator("[value=stale-lease]"))).toBeVisible();
-  await expect(list.locator("[value=tied-vote]")).toHaveCount(0);
-  await field.fill("prevote");
-  await expect(list.locator("[value=pre-vote]")).toBeVisible();
-  await expect(list.locator("[value=pre-vote]")).toHaveText("Rejoining with pre-vote");
-  await expect(list.locator("[value=pre-vote-resets-timer]")).toContainText("planted flaw");
-  await field.fill("paxos (");
-  await expect(list.getByRole("status")).toHaveText("No scenario has all of these words.");
-  await field.fill("fifty-one");
-  await expect(scenarios).toHaveCount(1);
-  await field.press("Enter");
-  await expect(list).toBeHidden();
-  expect(await call(cluster, ({ scenario }) => scenario)).toBe("big-cluster");
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
-});
-
-test("the search offers a demonstration of each basic feature first", async ({
-  sharedPage: page,
-}) => {
-  const list = await openMenu(await openPage(page), "Scenario:");
-  for (const [name, queries] of Object.entries({
-    "replicated-put": ["put", "get", "redirect", "redirects", "agreement"],
-    quorum: ["commit", "quorum", "lost-majority"],
-    election: ["election", "elections"],
-    "tied-vote": ["split vote"],
-    "log-repair": ["nextIndex", "matchIndex"],
-    retry: ["retry", "retries", "exactly once", "lost-answer", "An answer is lost"],
-    partition: ["split brain", "stale leader", "minority-partition"],
-    snapshot: ["compaction", "snapshot-catch-up"],
-    "unfinished-put": ["leader-crash"],
-    batching: ["batch", "Batching"],
-  })) {
-    for (const query of queries) {
-      await list.getByRole("searchbox").fill(query);
-      await expect(list.locator("button[value]").first(), query).toHaveAttribute("value", name);
-    }
-  }
-});
-
-test("the narration of a lost value is read as it plays, and its banner covers nothing", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page);
-  await showTab(cluster, "Search");
-  await use(cluster, "Help");
-  await cluster.getByRole("button", { name: "Lose a saved value" }).click();
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
-  await speedUp(cluster, 10);
-  const banner = cluster.locator(".banner");
-  await expect(banner).toContainText("x = 1 was saved");
-  expect(await banner.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
-  for (const part of ["raft-stage", "raft-client-form", "raft-timeline", "raft-side-panel"]) {
-    expect(overlap(await boxOf(banner), await boxOf(cluster.locator(part))), part).toBe(false);
-  }
-  await expect(cluster.locator("raft-narration-panel [aria-current=step]")).toBeInViewport({
-    ratio: 1,
+    await expect(seed).toBeHidden();
   });
-});
 
-test("a branch leaves room for “Why?”, and a replica's variables keep off the logs", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page, "?scenario=minority-partition");
-  await goTo(cluster, 2_000_000);
-  await branchOff(cluster);
-  await cluster.getByRole("button", { name: "Close the panel" }).click();
-  const menu = cluster.locator("raft-action-menu");
-  const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();
-  for (const id of [1, 2, 4, 5, 3]) {
-    await clickOnStage(cluster, id);
-    await menu.getByRole("menuitem", { name: "Variables" }).click();
-    const { x, width } = await boxOf(menu);
-    expect(x + width, `R${id}`).toBeLessThan((await boxOf(cell)).x);
-    await menu.getByRole("button", { name: "Close" }).click();
-  }
-  await showTab(cluster, "Why?");
-  const panel = await boxOf(cluster.locator("raft-side-panel"));
-  expect(panel.height).toBeGreaterThan(0.8 * (await boxOf(cluster.locator(".sides"))).height);
-  await expect(cluster.locator("raft-why .cause").last()).toBeInViewport({ ratio: 1 });
+  await test.step("the menus work by keyboard, pass axe, and fit on a phone", async () => {
+    const parts = {
+      "View:": "raft-view-menu",
+      Share: "raft-share",
+      Tools: "raft-tools-menu",
+      "Time:": "raft-transport",
+      "Scenario:": "raft-scenario-picker",
+      [MORE]: "raft-more-menu",
+    };
+    for (const [name, part] of Object.entries(parts)) {
+      await page.setViewportSize({ width: name === MORE ? 360 : 1280, height: 740 });
+      const button = opener(cluster, name);
+      const list = button.locator(":scope + [popover]");
+      await button.scrollIntoViewIfNeeded();
+      await button.press("Enter");
+      await expect(list, name).toBeInViewport({ ratio: 1 });
+      if (name === "Scenario:") {
+        await expect(list.getByRole("searchbox")).toBeFocused();
+      }
+      await page.keyboard.press("ArrowDown");
+      await expect(
+        list.locator("button, input[type=range]").and(page.locator(":focus")),
+        name,
+      ).toHaveCount(1);
+      expect(await violations(page, { within: ["raft-cluster", part] }), name).toEqual([]);
+      await page.keyboard.press("Escape");
+      await expect(list, name).toBeHidden();
+      await expect(button, name).toBeFocused();
+    }
+  });
 
-  // The first click chooses a branch, and its four buttons appear in one row.
-  await cluster.getByRole("treeitem").first().click();
-  const buttons = cluster.locator("raft-branches").getByRole("button");
-  await expect(buttons).toHaveText(["Show", "Compare", "Rename", "Delete"]);
-  const rows = await Promise.all((await buttons.all()).map(async (it) => (await boxOf(it)).y));
-  expect(new Set(rows).size).toBe(1);
-  expect(await boxOf(cluster.locator("raft-side-panel"))).toEqual(panel);
+  await test.step("“Regions” is offered once there are several", async () => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    const regions = async () =>
+      (await openMenu(cluster, "View:")).getByRole("button", { name: "Regions" });
+    await expect(await regions()).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await call(cluster, (it) =>
+      it.open({ replicas: 3, network: { latency: { fixed: { us: 60_000 } } } }),
+    );
+    await goTo(cluster, 0);
+    await (await regions()).click();
+    await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Regions");
+  });
+
+  await test.step("Enter opens the scenario that was found, at its narration", async () => {
+    await showTab(cluster, "Table");
+    const list = await openMenu(cluster, "Scenario:");
+    const scenarios = list.locator("button[value]");
+    const field = list.getByRole("searchbox");
+    await field.fill("fifty-one");
+    await expect(scenarios).toHaveCount(1);
+    await field.press("Enter");
+    await expect(list).toBeHidden();
+    expect(await call(cluster, ({ scenario }) => scenario)).toBe("big-cluster");
+    await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
+  });
 });

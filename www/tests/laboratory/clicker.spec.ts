@@ -332,7 +332,7 @@ test("“Step back” is the inverse of “Step forward”", { tag: "@wide" }, (
     873_401_068, // A leader without a majority appends an attempt that is not followed.
     800_349_193, // Only one of the two walks hurries through the client's pause.
   ];
-  for (const seed of [...seeds(EVERY_CASE ? 40 : 8, 1), ...pinned]) {
+  for (const seed of [...seeds(EVERY_CASE ? 40 : 3, 1), ...pinned]) {
     const below = generator(seed + 1);
     const forward = () => {
       press(lab);
@@ -454,7 +454,7 @@ test("stepping names the same winners, commits and answers as playing, by hand a
     555_000_103, // A log is repaired in the frame in which it does not match.
     873_401_046, // A follower has caught up while the request's copies are on the disks.
   ];
-  for (const seed of [...seeds(EVERY_CASE ? 21 : 4, 1), ...pinned]) {
+  for (const seed of [...seeds(EVERY_CASE ? 21 : 2, 1), ...pinned]) {
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     trail = `seed ${seed}:`;

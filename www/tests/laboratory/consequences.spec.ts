@@ -1,4 +1,5 @@
 /** Captions and the consequences of the user's faults wait for their reader. `read` checks each sentence and its time. */
+
 import type { Action } from "../../pkg/raftarium.js";
 import { partsOf, readingMs } from "../../src/base/text/reading.js";
 import { worded } from "../../src/base/text/say.js";
@@ -7,8 +8,7 @@ import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { button, SIZES } from "../arrangement/embed.js";
-import { expect, openAsVisitor } from "../cluster.js";
+import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { EVERY_CASE } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
@@ -336,15 +336,4 @@ test("under steady requests, the headline changes only with the leader", ({ lab 
     headlines.add(textIn(lab.render(RaftSituation)));
   }
   expect([...headlines]).toHaveLength(3);
-});
-
-test("a phone shows the opening's sentences, and the keyboard skips them", async ({
-  sharedPage: page,
-}) => {
-  await page.setViewportSize(SIZES.phone);
-  const cluster = await openAsVisitor(page);
-  await expect(cluster.locator("raft-now .paced")).toBeVisible();
-  await button(cluster, "Skip").press("Enter");
-  await expect(button(cluster, "More requests")).toBeFocused();
-  await expect(button(cluster, "Skip")).toHaveCount(0);
 });

@@ -1,71 +1,13 @@
 /** Tests that a deliberately broken rule is announced wherever its world is shown. */
 
 import { readFileSync } from "node:fs";
-import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
 import { violationText } from "../../src/base/text/events/violations.js";
 import { chaptersOf } from "../../src/base/text/scenarios.js";
 import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
-import { call, expect, openPage } from "../cluster.js";
-import { opener, showTab } from "../menus.mjs";
+import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
+import { textOf } from "./flaw-titles.js";
 import { test } from "./model.js";
-
-/** The catalogue has each flaw's title under the flaw's name. */
-const TITLES = new Map(
-  Object.entries(bugs)
-    .filter(([key]) => !key.endsWith("_effect"))
-    .map(([key, title]) => [
-      key.replaceAll("_", "-"),
-      title.charAt(0).toLowerCase() + title.slice(1, -1),
-    ]),
-);
-const textOf = (name: string) => `Planted flaw: ${TITLES.get(name)}`;
-
-const FLAWED = { title: "Figure 8", story: "Watch.", replicas: 3, flaw: "commits-older-term" };
-
-test("a flawed scenario says so over the stage, in the menu, the narration and the events", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await openPage(page);
-  const text = textOf("commits-older-term");
-  await expect(cluster.getByRole("note")).toHaveCount(0);
-  const panels = cluster.locator("raft-stage, raft-side-panel, raft-event-list");
-  await expect(panels.getByText(text)).toHaveCount(0);
-
-  await cluster.evaluate((element, scenario) => {
-    (element as HTMLElementTagNameMap["raft-cluster"]).scenario = JSON.stringify(scenario);
-  }, FLAWED);
-  await expect(cluster.getByRole("note")).toHaveText(text);
-  const chosen = opener(cluster, "Scenario:");
-  await expect(chosen).toHaveText("Figure 8 ⚠ planted flaw");
-  const narration = cluster.locator("raft-narration-panel section");
-  await expect(narration).toContainText(text);
-  await expect(narration).toContainText(
-    "A leader counts the copies of an entry from an older term",
-  );
-  await expect(narration).toContainText("Raft §5.4.2, Figure 8");
-  await showTab(cluster, "Events");
-  await expect(cluster.locator("raft-event-list").getByText(text)).toBeVisible();
-  await cluster.getByRole("tab", { name: "Why?" }).click();
-  await expect(cluster.locator("raft-inspector strong")).toHaveText("commits-older-term");
-
-  // Without the controls, the note also shows the flaw's effect.
-  await call(cluster, (element) => {
-    element.level = "none";
-  });
-  await expect(cluster.getByRole("note")).toContainText(`${text}. A leader counts the copies`);
-  await call(cluster, (element) => {
-    element.scenario = "first-election";
-  });
-  await expect(cluster.getByRole("note")).toHaveCount(0);
-});
-
-test("Raft without the no-op is a variant, which has no warning", async ({ sharedPage: page }) => {
-  const cluster = await openPage(page);
-  await call(cluster, (it) => it.open({ replicas: 3, rules: ["no-opening-entry"] }, 1));
-  await expect(cluster.getByRole("note")).toContainText("appends no no-op");
-  await expect(cluster.getByText("Planted flaw")).toHaveCount(0);
-});
 
 test("a second vote is named, and so is the only replica with the bug", ({ lab }) => {
   lab.open({
@@ -158,11 +100,4 @@ test("every demonstration shows its flaw at its very event", ({ lab }) => {
     }
     expect(lab.view.events, name).toBe(event);
   }
-});
-
-test("an address opens a demonstration of a flaw", async ({ page }) => {
-  const cluster = await openPage(page, "?scenario=half-is-majority");
-  await expect(cluster.getByRole("note")).toHaveText(textOf("half-is-majority"));
-  const chosen = opener(cluster, "Scenario:");
-  await expect(chosen).toHaveText("Two halves, two leaders ⚠ planted flaw");
 });

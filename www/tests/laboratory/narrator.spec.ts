@@ -4,7 +4,7 @@ import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { captionsAt } from "../../src/model/core/time/captions.js";
 import { expect } from "../cluster.js";
-import { generator, seeds } from "../wide.js";
+import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectTrueFact, type Reading, read } from "./reader.js";
 
@@ -75,7 +75,7 @@ test("actions get the same sentences by hand, from their link and after rewindin
 }, ({ lab }) => {
   const { controller } = lab;
   controller.pace.speed = 0.9;
-  for (const seed of seeds(7, 1)) {
+  for (const seed of seeds(EVERY_CASE ? 7 : 3, 1)) {
     const below = generator(seed);
     const replicas = 3 + (seed % 7);
     let trail = `seed ${seed}:`;

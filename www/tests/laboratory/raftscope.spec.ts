@@ -3,9 +3,7 @@
 import { unawareText } from "../../src/base/text/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { button, embed } from "../arrangement/embed.js";
-import { call, clickOnStage, expect, view } from "../cluster.js";
-import { boxOf, overlap } from "../looks.js";
+import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
 
 function press(lab: Laboratory, id: number, label: string, times = 1): void {
@@ -155,36 +153,4 @@ test("a step back keeps an earlier request waiting for its answer", async ({ lab
   COMMANDS.stepBack.run(lab.controller);
   lab.playUntil(() => !lab.controller.session.awaited);
   expect(await answer).toBe("written");
-});
-
-test("a frame shows the speed, and one press shows Figure 2's variables beside the logs", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await embed(page, "frame");
-  await cluster.getByRole("slider", { name: "Speed" }).click({ position: { x: 4, y: 12 } });
-  expect(await call(cluster, ({ speed }) => speed)).toBe(0.01);
-  await button(cluster, "Put").click();
-  await expect.poll(async () => (await view(cluster)).clients[0]?.current?.attempts).toBe(1);
-  await expect(cluster.getByLabel("value", { exact: true })).toHaveValue("2");
-
-  const menu = cluster.locator("raft-action-menu");
-  await clickOnStage(cluster, 1);
-  await expect(menu.getByRole("menuitem", { name: "Time out now" })).toBeVisible();
-  await expect(menu.locator("dl")).toHaveCount(0);
-  for (const name of ["Put here", "Put here", "Variables"]) {
-    await clickOnStage(cluster, 2);
-    await menu.getByRole("menuitem", { name }).click();
-  }
-  await expect(menu.locator("dl div")).toHaveText([
-    "currentTerm 1",
-    "votedFor R2",
-    "log[] 3 entries",
-    "commitIndex 1",
-    "lastApplied 1",
-    /^nextIndex\[\] R1:\d R3/,
-    "matchIndex[] R1:1 R3:1 R4:1 R5:1",
-  ]);
-  for (const part of [cluster.locator("[data-subject^=entry]").first(), button(cluster, "Play")]) {
-    expect(overlap(await boxOf(menu), await boxOf(part))).toBe(false);
-  }
 });

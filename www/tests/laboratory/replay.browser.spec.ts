@@ -1,8 +1,9 @@
 /** During a replay, every part of the page describes the moment that the canvas draws. */
+
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { embed } from "../arrangement/embed.js";
 import { call, expect, nextFrames, test } from "../cluster.js";
-import { seeds } from "../wide.js";
+import { EVERY_CASE, seeds } from "../wide.js";
 
 /** Runs in the page. Sends a put, replays it, and returns what the parts say about its entry at each hop. */
 async function readHops(cluster: RaftCluster, seed: number) {
@@ -82,7 +83,7 @@ test("the canvas, its labels and the inspector agree at every hop of a replay", 
   await call(cluster, ({ controller }) => controller.showTab("inspect"));
   await expect(cluster.locator("raft-why .answer")).toBeVisible();
   await nextFrames(page, 2);
-  for (const seed of seeds(2, 1)) {
+  for (const seed of seeds(EVERY_CASE ? 2 : 1, 1)) {
     const { entry, hops } = await cluster.evaluate(readHops, seed);
     expect(hops.map(({ kind }) => kind).join()).toMatch(/request,entry,.*commit,answer,$/);
     for (const { kind, canvas, snapshot, labels, tooltip, inspector, why, liveUs } of hops) {

@@ -12,7 +12,7 @@ import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { endingIn } from "../../src/model/core/world/details.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
-import { FIRST_SEED, generator, seeds } from "../wide.js";
+import { EVERY_CASE, FIRST_SEED, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectCompleteAccount, expectTrueFact, read } from "./reader.js";
 
@@ -172,7 +172,10 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
   lab.controller.pace.speed = FIRST_SPEED;
   // With an open panel, the line holds only the narration.
   lab.controller.showPanel();
-  for (const seed of [...seeds(10, 1), ...(FIRST_SEED === undefined ? PINNED_SEEDS : [])]) {
+  for (const seed of [
+    ...seeds(EVERY_CASE ? 10 : 2, 1),
+    ...(FIRST_SEED === undefined ? PINNED_SEEDS : []),
+  ]) {
     lab.open("first-election", 400_000);
     const below = generator(seed);
     let trail = `seed ${seed}:`;
@@ -201,7 +204,7 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
 test("every fault gets a consequence or a reason", { tag: "@wide" }, ({ lab }) => {
   const { controller } = lab;
   controller.pace.speed = 1 / 2;
-  for (const seed of seeds(4, 1)) {
+  for (const seed of seeds(EVERY_CASE ? 4 : 2, 1)) {
     lab.open("first-election", 400_000);
     const below = generator(seed);
     let trail = `seed ${seed}:`;
