@@ -138,7 +138,7 @@ test("a lesson's steps keep their fields, and stay valid around a new one", () =
 });
 
 test("a random lesson keeps its steps, and a change loses no text", { tag: "@wide" }, () => {
-  for (const seed of seeds(EVERY_CASE ? 300 : 15, 1)) {
+  for (const seed of seeds(EVERY_CASE ? 300 : 6, 1)) {
     const { scenario, moves, draw } = randomRun(seed);
     const author = new Author(JSON.stringify(scenario));
     for (const [delayUs, action] of moves) {
@@ -294,11 +294,13 @@ function stopsOf(author: Author, count: number): number[] {
   });
 }
 
-test("a gallery's caption rests on the picture that it has in the gallery", () => {
+test("a gallery's caption rests on the picture that it has in the gallery", {
+  tag: "@wide",
+}, () => {
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
   const names = new Set(gallery.match(/(?<=scenario=")[\w-]+/g));
   expect(names.size).toBeGreaterThan(10);
-  for (const name of names) {
+  for (const name of [...names].filter((_, at) => EVERY_CASE || at % 4 === 0)) {
     const author = new Author(name);
     const endsUs = stepsIn(author.draft).map(({ at_us = 0 }) => at_us);
     const picturesAt = (timesUs: number[]) =>

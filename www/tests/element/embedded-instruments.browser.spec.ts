@@ -3,7 +3,7 @@
  * shipped files.
  */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, goTo, laidOut, openPage, ready, test } from "../cluster.js";
+import { call, expect, goTo, laidOut, openElected, openPage, ready, test } from "../cluster.js";
 import { allowLongSearches, askSinceWhen, breakIt, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
@@ -98,46 +98,51 @@ test("the instruments download no wasm, keep their sizes under a root of 62.5 %,
   await expect(cluster.locator("raft-stage")).toBeInViewport();
 });
 
-test("without the attribute the element starts no worker", async ({ page }) => {
+test("the attribute decides whether the element has instruments", async ({ page }) => {
   const workers: string[] = [];
   page.on("worker", (worker) => workers.push(worker.url()));
   await openPage(page);
   const cluster = await rehost(page, CLUSTER.replace(" instruments", ""));
-  for (const tab of ["Narration", "Why?", "Table", "Settings"]) {
-    await showTab(cluster, tab);
-    await expect(cluster.getByRole("tabpanel")).toContainText(/\S/);
-  }
-  for (const stageMode of ["Both", "Space-time", "Ring"]) {
-    await use(cluster, stageMode);
-  }
-  await goTo(cluster, 2_000_000);
-  await expect(cluster.locator("raft-instrument")).toHaveCount(0);
-  await expect(cluster.getByText(/Search|Properties|Plots/)).toHaveCount(0);
-  expect(workers).toEqual([]);
 
-  await call(cluster, (element) => element.setAttribute("instruments", ""));
-  await use(cluster, "Plots");
-  await expect.poll(() => workers).toHaveLength(1);
-});
+  await test.step("without the attribute the element starts no worker", async () => {
+    for (const tab of ["Narration", "Why?", "Table", "Settings"]) {
+      await showTab(cluster, tab);
+      await expect(cluster.getByRole("tabpanel")).toContainText(/\S/);
+    }
+    for (const stageMode of ["Both", "Space-time", "Ring"]) {
+      await use(cluster, stageMode);
+    }
+    await goTo(cluster, 2_000_000);
+    await expect(cluster.locator("raft-instrument")).toHaveCount(0);
+    await expect(cluster.getByText(/Search|Properties|Plots/)).toHaveCount(0);
+    expect(workers).toEqual([]);
 
-test("an element without the side panel offers no search", async ({ page }) => {
-  await openPage(page);
-  const cluster = await rehost(page, CLUSTER);
-  const ways = cluster.getByLabel(/^(Search|Properties)$/);
-  await expect(ways).toHaveCount(2);
-  await call(cluster, (element) => element.setAttribute("parts", "ring logs"));
-  await expect(cluster.getByRole("tab")).toHaveCount(0);
-  await expect(ways).toHaveCount(0);
-});
+    await call(cluster, (element) => element.setAttribute("instruments", ""));
+    await use(cluster, "Plots");
+    await expect.poll(() => workers).toHaveLength(1);
+  });
 
-test("removing the attribute ends a search and its worker", async ({ page }) => {
-  const cluster = await openPage(page, "?scenario=first-election");
-  await allowLongSearches(cluster);
-  await breakIt(cluster);
-  await expect.poll(() => page.workers()).toHaveLength(1);
-  await call(cluster, (element) => element.removeAttribute("instruments"));
-  // The search of a correct cluster would go on for longer than this test may take.
+  // This correct cluster replaces the first, whose worker ends.
+  await rehost(page, CLUSTER.replace("stale-lease", "first-election"));
   await expect.poll(() => page.workers()).toHaveLength(0);
+
+  await test.step("an element without the side panel offers no search", async () => {
+    const ways = cluster.getByLabel(/^(Search|Properties)$/);
+    await expect(ways).toHaveCount(2);
+    await call(cluster, (element) => element.setAttribute("parts", "ring logs"));
+    await expect(cluster.getByRole("tab")).toHaveCount(0);
+    await expect(ways).toHaveCount(0);
+    await call(cluster, (element) => element.removeAttribute("parts"));
+  });
+
+  await test.step("removing the attribute ends a search and its worker", async () => {
+    await allowLongSearches(cluster);
+    await breakIt(cluster);
+    await expect.poll(() => page.workers()).toHaveLength(1);
+    await call(cluster, (element) => element.removeAttribute("instruments"));
+    // The search of a correct cluster would go on for longer than this test may take.
+    await expect.poll(() => page.workers()).toHaveLength(0);
+  });
 });
 
 test("where a policy forbids workers, each instrument says so", async ({ page, complaints }) => {
@@ -146,7 +151,7 @@ test("where a policy forbids workers, each instrument says so", async ({ page, c
     const headers = { ...response.headers(), "content-security-policy": "worker-src 'none'" };
     await route.fulfill({ response, headers });
   });
-  const cluster = await openPage(page, "index.html?scenario=first-election");
+  const cluster = await openElected(page, "index.html?scenario=first-election");
   const says = (name: string) =>
     expect(cluster.locator(name)).toContainText("content security policy forbids workers");
   await use(cluster, "Clients");

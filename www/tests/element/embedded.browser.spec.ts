@@ -1,8 +1,9 @@
 /** The element in pages that were not made for it: their styles, their policies, their scales. */
 import type { Locator } from "@playwright/test";
 import type { RaftStage } from "../../src/cluster/stage/raft-stage.js";
-import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "../cluster.js";
-import { opener, openPanel, showTab, use } from "../menus.mjs";
+import { call, choose, clickOnStage, expect, laidOut, ready, test, view } from "../cluster.js";
+import { opener, openPanel, showTab } from "../menus.mjs";
+import { EVERY_SIZE } from "../wide.js";
 import { host, rehost } from "./host-page.js";
 
 /** Returns the font sizes of all text in the element, except on the canvas. */
@@ -27,46 +28,6 @@ function textSizes(cluster: Locator): Promise<number[]> {
   });
 }
 
-test("a root of 62.5 % leaves the sizes as they are, and the host's font size changes them", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await host(
-    page,
-    `<main style="width: 750px"><raft-cluster paused></raft-cluster></main>`,
-    "<style>:root { font-size: 62.5% }</style>",
-  );
-  const usual = await textSizes(cluster);
-  expect(usual[0]).toBeGreaterThanOrEqual(10);
-  expect(usual).toContain(14);
-  await cluster.evaluate((element) => {
-    element.style.fontSize = "24px";
-  });
-  expect(Math.max(...(await textSizes(cluster)))).toBeGreaterThan(20);
-  await cluster.evaluate((element) => {
-    element.style.fontSize = "6px";
-  });
-  expect((await textSizes(cluster))[0]).toBeGreaterThanOrEqual(10);
-});
-
-for (const controls of ["all", "none"]) {
-  test(`at any width the log is there, with ${controls} of the controls`, async ({ page }) => {
-    await openPage(page);
-    for (const width of [320, 360, 750, 1100, 2560]) {
-      await page.setViewportSize({ width, height: 900 });
-      const cluster = await rehost(
-        page,
-        `<raft-cluster scenario="leader-crash" paused level=${controls}></raft-cluster>`,
-        "<style>:root { font-size: 62.5% } body { margin: 0 }</style>",
-      );
-      const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-      expect(wide).toBeLessThanOrEqual(width);
-      await clickOnRow(cluster, 2);
-      await expect(cluster.getByRole("menu"), `${width} pixels`).toBeVisible();
-      await expect(cluster.locator("raft-action-menu header")).toContainText("R2");
-    }
-  });
-}
-
 /** Clicks on the name before the row of a replica's log. */
 async function clickOnRow(cluster: Locator, id: number): Promise<void> {
   const canvas = cluster.locator("raft-stage canvas.front");
@@ -79,20 +40,169 @@ async function clickOnRow(cluster: Locator, id: number): Promise<void> {
   await canvas.click({ position, force: true });
 }
 
-test("in 200 pixels of height it keeps to them, and the rest is scrolled", async ({ page }) => {
+test("the host's styles reach the element only where they should", async ({ sharedPage: page }) => {
   const cluster = await host(
     page,
-    `<raft-cluster style="height: 200px" level="play" paused></raft-cluster>`,
+    `<main dir="rtl" style="width: 750px; text-align: center; letter-spacing: 3px; text-transform: uppercase;
+      white-space: pre; cursor: wait; line-height: 3; word-spacing: 1em; font-style: italic">
+    <raft-cluster scenario="leader-crash" paused></raft-cluster>
+  </main>`,
+    "<style>:root { font-size: 62.5% }</style>",
   );
-  expect((await cluster.boundingBox())?.height).toBe(200);
-  await clickOnRow(cluster, 5);
-  await expect(cluster.locator("raft-action-menu header")).toContainText("R5");
-  await expect(cluster.getByRole("button", { name: "Play" })).toBeVisible();
+
+  await test.step("a root of 62.5 % leaves the sizes as they are, and the host's font size changes them", async () => {
+    const usual = await textSizes(cluster);
+    expect(usual[0]).toBeGreaterThanOrEqual(10);
+    expect(usual).toContain(14);
+    await cluster.evaluate((element) => {
+      element.style.fontSize = "24px";
+    });
+    expect(Math.max(...(await textSizes(cluster)))).toBeGreaterThan(20);
+    await cluster.evaluate((element) => {
+      element.style.fontSize = "6px";
+    });
+    expect((await textSizes(cluster))[0]).toBeGreaterThanOrEqual(10);
+    await cluster.evaluate(({ style }) => style.removeProperty("font-size"));
+  });
+
+  await test.step("nothing of the host's text style comes in, and right-to-left stays outside", async () => {
+    await openPanel(cluster);
+    const steps = cluster.locator("raft-narration-panel .steps");
+    const style = await steps.evaluate((element) => {
+      const { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle } =
+        getComputedStyle(element);
+      return { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle };
+    });
+    expect(style).toEqual({
+      textAlign: "start",
+      letterSpacing: "normal",
+      textTransform: "none",
+      cursor: "auto",
+      direction: "ltr",
+      fontStyle: "normal",
+    });
+  });
 });
 
-test("the mouse meets what it points at, however the host scales it", async ({ page }) => {
-  await openPage(page);
-  for (const scaled of ["transform: scale(.7)", "transform: scale(1.6)", "zoom: .8", "zoom: 1.5"]) {
+test("at any width the log is there", { tag: "@wide" }, async ({ sharedPage: page }) => {
+  // The sample has one width for each arrangement of the controls.
+  for (const [level, sample] of [
+    ["all", [320, 750, 1100]],
+    ["none", [320]],
+  ] as const) {
+    for (const width of EVERY_SIZE ? [320, 360, 750, 1100, 2560] : sample) {
+      await test.step(`${width} pixels, with ${level} of the controls`, async () => {
+        await page.setViewportSize({ width, height: 900 });
+        const cluster = await rehost(
+          page,
+          `<raft-cluster scenario="leader-crash" paused level=${level}></raft-cluster>`,
+          "<style>:root { font-size: 62.5% } body { margin: 0 }</style>",
+        );
+        const wide = await page.evaluate(() => document.documentElement.scrollWidth);
+        expect(wide).toBeLessThanOrEqual(width);
+        await clickOnRow(cluster, 2);
+        await expect(cluster.getByRole("menu")).toBeVisible();
+        await expect(cluster.locator("raft-action-menu header")).toContainText("R2");
+      });
+    }
+  }
+});
+
+test("an element with few controls keeps to its room and its parts", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await host(page, "<raft-cluster level='none' paused></raft-cluster>");
+  const set = async (controls: string, parts: string | null) => {
+    await call(cluster, (element) => element.updateComplete);
+    await cluster.evaluate(
+      (element, { controls, parts }) => {
+        element.setAttribute("level", controls);
+        if (parts === null) {
+          element.removeAttribute("parts");
+        } else {
+          element.setAttribute("parts", parts);
+        }
+      },
+      { controls, parts },
+    );
+    return call(cluster, (element) => element.updateComplete);
+  };
+
+  await test.step("parts and controls are graded", async () => {
+    const there = () =>
+      call(cluster, ({ renderRoot }) =>
+        [
+          "scenario-picker",
+          "timeline",
+          "transport",
+          "client-form",
+          "side-panel",
+          "narration-panel",
+          "event-list",
+          "stage",
+        ].filter((name) => {
+          const hasPart = (root: ParentNode): boolean =>
+            [...root.querySelectorAll("*")].some(
+              ({ localName, shadowRoot }) =>
+                localName === `raft-${name}` || (shadowRoot && hasPart(shadowRoot)),
+            );
+          return hasPart(renderRoot);
+        }),
+      );
+    expect(await there()).toEqual(["stage"]);
+    await set("play", null);
+    expect(await there()).toEqual(["transport", "stage"]);
+    await expect(cluster.getByRole("slider")).toHaveCount(0);
+    await set("steps", "ring logs story, form, something-of-later");
+    expect(await there()).toEqual([
+      "timeline",
+      "transport",
+      "client-form",
+      "narration-panel",
+      "stage",
+    ]);
+    // There is no panel that could answer.
+    const why = opener(cluster, "Tools");
+    await expect(why).toHaveCount(0);
+    await set("play", "narration");
+    expect(await there()).toEqual(["transport", "event-list"]);
+    await set("all", null);
+    expect(await there()).toEqual([
+      "scenario-picker",
+      "timeline",
+      "transport",
+      "client-form",
+      "side-panel",
+      "narration-panel",
+      "event-list",
+      "stage",
+    ]);
+    await expect(why).toBeVisible();
+  });
+
+  await test.step("logs alone are acted on by their rows", async () => {
+    await set("play", "logs");
+    await clickOnStage(cluster, 3);
+    await choose(cluster, "Crash");
+    await expect.poll(async () => (await view(cluster)).replicas[2]?.status).toBe("crashed");
+  });
+
+  await test.step("in 200 pixels of height it keeps to them, and the rest is scrolled", async () => {
+    await set("play", null);
+    await cluster.evaluate((element) => element.setAttribute("style", "height: 200px"));
+    await laidOut(cluster);
+    expect((await cluster.boundingBox())?.height).toBe(200);
+    await clickOnRow(cluster, 5);
+    await expect(cluster.locator("raft-action-menu header")).toContainText("R5");
+    await expect(cluster.getByRole("button", { name: "Play" })).toBeVisible();
+  });
+});
+
+test("the mouse meets what it points at, however the host scales it", { tag: "@wide" }, async ({
+  sharedPage: page,
+}) => {
+  const sample = ["transform: scale(.7)", "zoom: 1.5"];
+  for (const scaled of EVERY_SIZE ? [...sample, "transform: scale(1.6)", "zoom: .8"] : sample) {
     const cluster = await rehost(
       page,
       `<main style="width: 760px; transform-origin: 0 0; ${scaled}">
@@ -115,33 +225,6 @@ test("the mouse meets what it points at, however the host scales it", async ({ p
     const nowUs = async () => (await view(cluster)).now_us;
     await expect.poll(nowUs, scaled).toBeGreaterThan(100_000);
   }
-});
-
-test("nothing of the host's text style comes in, and right-to-left stays outside", async ({
-  sharedPage: page,
-}) => {
-  const cluster = await host(
-    page,
-    `<main dir="rtl" style="text-align: center; letter-spacing: 3px; text-transform: uppercase;
-        white-space: pre; cursor: wait; line-height: 3; word-spacing: 1em; font-style: italic">
-      <raft-cluster scenario="leader-crash" paused></raft-cluster>
-    </main>`,
-  );
-  await openPanel(cluster);
-  const steps = cluster.locator("raft-narration-panel .steps");
-  const style = await steps.evaluate((element) => {
-    const { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle } =
-      getComputedStyle(element);
-    return { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle };
-  });
-  expect(style).toEqual({
-    textAlign: "start",
-    letterSpacing: "normal",
-    textTransform: "none",
-    cursor: "auto",
-    direction: "ltr",
-    fontStyle: "normal",
-  });
 });
 
 test("under a strict policy it logs nothing, and each thing on the stage has its place", async ({
@@ -169,92 +252,6 @@ test("under a strict policy it logs nothing, and each thing on the stage has its
   await clickOnStage(cluster, 2);
   await choose(cluster, "Crash");
   await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
-});
-
-test("parts and controls are graded", async ({ sharedPage: page }) => {
-  const cluster = await host(page, "<raft-cluster level='none' paused></raft-cluster>");
-  const there = async () => {
-    const names = ["scenario-picker", "timeline", "transport", "client-form", "side-panel"];
-    const all = [...names, "narration-panel", "event-list", "stage"];
-    const found = await Promise.all(
-      all.map(async (name) => ((await cluster.locator(`raft-${name}`).count()) > 0 ? [name] : [])),
-    );
-    return found.flat();
-  };
-  const set = async (controls: string, parts: string | null) => {
-    await call(cluster, (element) => element.updateComplete);
-    await cluster.evaluate(
-      (element, { controls, parts }) => {
-        element.setAttribute("level", controls);
-        if (parts === null) {
-          element.removeAttribute("parts");
-        } else {
-          element.setAttribute("parts", parts);
-        }
-      },
-      { controls, parts },
-    );
-    return call(cluster, (element) => element.updateComplete);
-  };
-  expect(await there()).toEqual(["stage"]);
-  await set("play", null);
-  expect(await there()).toEqual(["transport", "stage"]);
-  await expect(cluster.getByRole("slider")).toHaveCount(0);
-  await set("steps", "ring logs story, form, something-of-later");
-  expect(await there()).toEqual([
-    "timeline",
-    "transport",
-    "client-form",
-    "narration-panel",
-    "stage",
-  ]);
-  // There is no panel that could answer.
-  const why = opener(cluster, "Tools");
-  await expect(why).toHaveCount(0);
-  await set("play", "narration");
-  expect(await there()).toEqual(["transport", "event-list"]);
-  await set("all", null);
-  expect(await there()).toEqual([
-    "scenario-picker",
-    "timeline",
-    "transport",
-    "client-form",
-    "side-panel",
-    "narration-panel",
-    "event-list",
-    "stage",
-  ]);
-  await expect(why).toBeVisible();
-});
-
-test("logs alone are acted on by their rows", async ({ sharedPage: page }) => {
-  const cluster = await host(
-    page,
-    "<raft-cluster level='play' parts='logs' paused></raft-cluster>",
-  );
-  await clickOnStage(cluster, 3);
-  await choose(cluster, "Crash");
-  await expect.poll(async () => (await view(cluster)).replicas[2]?.status).toBe("crashed");
-});
-
-test("a link sets the moment, and the element gives one of what it shows", async ({ page }) => {
-  const cluster = await host(
-    page,
-    `<raft-cluster paused></raft-cluster><raft-cluster id="second"></raft-cluster>`,
-  );
-  const { link, events } = await call(cluster, async (element) => {
-    element.simulation?.proceedUntil(300_000, 9999);
-    element.apply({ crash: { replica: 2 } });
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    return { link: element.link ?? "", events: element.simulation?.events };
-  });
-  expect(link).toMatch(/^#run\.1/);
-  const second = page.locator("#second");
-  await second.scrollIntoViewIfNeeded();
-  await second.evaluate((element, link) => element.setAttribute("link", link), link);
-  await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
-  await expect.poll(async () => (await view(second)).events).toBe(events);
-  expect(await call(second, (element) => element.playing)).toBe(false);
 });
 
 test("without WebAssembly the reason and the children are shown", async ({ page, complaints }) => {
@@ -304,169 +301,48 @@ test("long words, addresses and turned text stay within", async ({ sharedPage: p
   }
 });
 
-test("a value can't turn the sentence that it is in", async ({ sharedPage: page }) => {
-  const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
-  await call(cluster, (element) => {
-    void element.put("k", "\u202edesrever");
-    void element.put("k", "שלום");
-  });
-  const lines = cluster.locator("raft-event-list li");
-  await expect(lines.filter({ hasText: "⟨U+202E⟩desrever" })).toHaveCount(1);
-  await expect(lines.filter({ hasText: "\u2068שלום\u2069" })).toHaveCount(1);
-});
-
-test("taken out and put back it still tells what happened", async ({ sharedPage: page }) => {
-  const cluster = await host(page, "<raft-cluster scenario='leader-crash' paused></raft-cluster>");
-  await call(cluster, (element) => {
-    element.simulation?.proceedUntil(1_500_000, 90_000);
-    element.goTo(element.simulation?.events ?? 0);
-  });
-  const lines = cluster.locator("raft-event-list li");
-  await expect.poll(() => lines.count()).toBeGreaterThan(2);
-  const before = await lines.allTextContents();
-  await call(cluster, (element) => {
-    const parent = element.parentElement;
-    element.remove();
-    parent?.append(element);
-  });
-  await ready(cluster);
-  await expect.poll(() => lines.allTextContents()).toEqual(before);
-});
-
-test("what was done and what came of it can be kept", async ({ sharedPage: page }) => {
-  const cluster = await host(page, "<raft-cluster seed='3' speed='5'></raft-cluster>");
-  const told = await call(cluster, async (element) => {
-    const kept: unknown[] = [];
-    element.addEventListener("raft-activity", ({ detail }) => kept.push(structuredClone(detail)));
-    element.play();
-    await element.put("x", "1");
-    element.attempt({ restart: { replica: 1 } });
-    element.apply({ crash: { replica: 1 } });
-    return JSON.parse(JSON.stringify(kept));
-  });
-  expect(told).toMatchObject([
-    { by: "host", did: { asked: {} }, cameOfIt: { answered: { answer: "written" } }, seed: 3 },
-    { by: "host", did: { acted: { action: { restart: {} } } }, cameOfIt: { refused: {} } },
-    {
-      did: { acted: { action: { crash: { replica: 1 } } } },
-      cameOfIt: { done: {} },
-      statement: {
-        verb: { id: "http://adlnet.gov/expapi/verbs/interacted" },
-        object: { objectType: "Activity" },
-        result: { success: true },
-      },
-    },
-  ]);
-  expect(told[0].statement).not.toHaveProperty("actor");
-  await call(cluster, (element) => {
-    const kept: unknown[] = [];
-    Object.assign(window, { kept });
-    element.addEventListener("raft-activity", ({ detail }) => kept.push(detail));
-  });
-  await clickOnStage(cluster, 2);
-  await choose(cluster, "Crash");
-  expect(await page.evaluate(() => (window as unknown as { kept: unknown[] }).kept)).toMatchObject([
-    { by: "person", did: { acted: { action: { crash: { replica: 2 } } } } },
-  ]);
-});
-
-test("what is set before the element is known is kept", async ({ page }) => {
-  await openPage(page);
+test("a script sets properties before the element is known", async ({ sharedPage: page }) => {
   const cluster = page.locator("#early");
-  await page.evaluate(() => {
-    document.body.replaceChildren();
-    // A document without a window upgrades no elements, so these own properties shadow the
-    // accessors for now.
-    const element = document
-      .createElement("template")
-      .content.ownerDocument.createElement("raft-cluster");
-    Object.assign(element, {
-      scenario: { replicas: 3 },
-      seed: 77,
-      speed: 2,
-      level: "play",
-      playing: false,
+
+  await test.step("what is set before the element is known is kept", async () => {
+    await page.evaluate(() => {
+      document.body.replaceChildren();
+      // A document without a window upgrades no elements, so these own properties shadow the
+      // accessors for now.
+      const element = document
+        .createElement("template")
+        .content.ownerDocument.createElement("raft-cluster");
+      Object.assign(element, {
+        scenario: { replicas: 3 },
+        seed: 77,
+        speed: 2,
+        level: "play",
+        playing: false,
+      });
+      element.id = "early";
+      document.body.append(element);
     });
-    element.id = "early";
-    document.body.append(element);
+    await ready(cluster);
+    expect(
+      await call(cluster, (element) => ({
+        seed: element.seed,
+        speed: element.speed,
+        level: element.level,
+        playing: element.playing,
+        replicas: element.snapshot?.view.replicas.length,
+      })),
+    ).toEqual({ seed: 77, speed: 2, level: "play", playing: false, replicas: 3 });
   });
-  await ready(cluster);
-  expect(
-    await call(cluster, (element) => ({
-      seed: element.seed,
-      speed: element.speed,
-      level: element.level,
-      playing: element.playing,
-      replicas: element.snapshot?.view.replicas.length,
-    })),
-  ).toEqual({ seed: 77, speed: 2, level: "play", playing: false, replicas: 3 });
-});
 
-test("a tag keeps its file if a router assigns `src` to itself before the element is known", async ({
-  page,
-}) => {
-  await openPage(page);
-  await page.route("**/three.json", (route) => route.fulfill({ json: { replicas: 3 } }));
-  await page.evaluate(() => {
-    const tag = '<raft-cluster id="early" src="three.json"></raft-cluster>';
-    const { body } = new DOMParser().parseFromString(tag, "text/html");
-    Object.assign(body.children[0] ?? {}, { src: undefined });
-    document.body.replaceChildren(...body.children);
+  await test.step("a tag keeps its file if a router assigns `src` to itself before the element is known", async () => {
+    await page.evaluate(() => {
+      const file = `data:application/json,${encodeURIComponent('{"replicas": 4}')}`;
+      const tag = `<raft-cluster id="early" src="${file}" level="none" paused></raft-cluster>`;
+      const { body } = new DOMParser().parseFromString(tag, "text/html");
+      Object.assign(body.children[0] ?? {}, { src: undefined });
+      document.body.replaceChildren(...body.children);
+    });
+    await ready(cluster);
+    expect(await call(cluster, (it) => it.snapshot?.view.replicas.length)).toBe(4);
   });
-  const cluster = page.locator("#early");
-  await ready(cluster);
-  expect(await call(cluster, (it) => it.snapshot?.view.replicas.length)).toBe(3);
-});
-
-test("“At this moment” in “Embed” gives what shows this very moment elsewhere", async ({
-  page,
-}) => {
-  const cluster = await openPage(page, "?scenario=replicated-put");
-  await call(cluster, async (element) => {
-    element.pause();
-    element.simulation?.proceedUntil(300_000, 9999);
-    element.apply({ crash: { replica: 2 } });
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-  });
-  await use(cluster, "Embed");
-  const dialog = cluster.getByRole("dialog", { name: "Embed this run" });
-  await dialog.getByLabel("At this moment").check();
-  const area = dialog.getByLabel("Code");
-  const system = dialog.getByRole("combobox", { name: "For" });
-  for (const name of ["Sphinx", "Jupyter", "pandoc, R Markdown"]) {
-    await system.selectOption(name);
-    await expect(area).toHaveValue(/#run\.1\./);
-  }
-  // A learning platform has only the address.
-  await system.selectOption("iframe: Moodle, Canvas");
-  await expect(area).toHaveValue(/src="http:[^"]+\/player\.html\?level=steps#run\.1\./);
-  await system.selectOption("iframe sandbox");
-  await expect(area).toHaveValue(/src="http:[^"]+\/embed\.html\?.* sandbox="allow-scripts/);
-  await system.selectOption("Hugo, Jekyll");
-  await expect(area).toHaveValue(/raftarium-light\.js/);
-  await expect(dialog.locator("a[download]")).toHaveAttribute("href", /raftarium-light\.zip$/);
-  await expect(dialog.getByRole("link", { name: "A cluster in your course" })).toHaveAttribute(
-    "href",
-    "docs/cluster.html",
-  );
-  await system.selectOption("HTML");
-  await expect(area).not.toHaveValue(/<svg/);
-  await dialog.getByLabel("Include a picture for print").check();
-  const written = await area.inputValue();
-  expect(written).toContain("<svg");
-  await dialog.getByRole("button", { name: "Close" }).click();
-  const { events } = await view(cluster);
-  await page.evaluate((written) => {
-    document.body.innerHTML = written.replace(/<script.*<\/script>/, "");
-  }, written);
-  const again = page.locator("raft-cluster");
-  await ready(again);
-  await expect.poll(async () => (await view(again)).events).toBe(events);
-  expect((await view(again)).replicas[1]?.status).toBe("crashed");
-  // The fallback picture shows the crash too.
-  await page.evaluate(() => {
-    const svg = document.querySelector("raft-cluster svg");
-    document.body.replaceChildren(svg as Node);
-  });
-  await expect(page.locator("svg").first()).toContainText("Crashed");
 });

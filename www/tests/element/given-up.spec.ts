@@ -1,14 +1,10 @@
 /** A request whose client gives up is rejected, and only its caller hears of an error. */
 import type { Scenario } from "../../pkg/raftarium.js";
-import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
-import { host } from "./host-page.js";
+import { GAVE_UP, ONE_ATTEMPT } from "./given-up.js";
 
 const PUT = { put: { key: "x", value: "1" } };
-/** No replica leads yet, so the only attempt of a request at the start fails. */
-const ONE_ATTEMPT: Scenario = { replicas: 3, seed: 1, clients: { attempts_max: 1 } };
-const GAVE_UP = { name: "GaveUpError", message: expect.stringContaining("may still take effect") };
 
 /** Asks as a script, and returns a function that gives the answer, the error or "pending". */
 function ask({ controller }: Laboratory): () => Promise<unknown> {
@@ -74,45 +70,4 @@ test("without a form, a given-up get adds nothing to the status line", async ({ 
   lab.playUntil(() => lab.view.now_us >= 1_000_000);
   await new Promise((resolve) => setTimeout(resolve));
   expect(lab.controller.state.statusLine).toBeUndefined();
-});
-
-test("the form says that its user gave up, and a dropped promise raises no error", async ({
-  sharedPage: page,
-}) => {
-  const scenario = JSON.stringify(ONE_ATTEMPT);
-  const cluster = await host(page, `<raft-cluster scenario='${scenario}' paused></raft-cluster>`);
-  await cluster.evaluate((element: RaftCluster) => {
-    // The fixture fails the test at a logged error, or at an unhandled rejection.
-    element.addEventListener("raft-error", ({ detail }) => console.error(detail.message));
-    void element.put("y", "2");
-  });
-  const form = cluster.locator("raft-client-form");
-  await form.getByRole("button", { name: "Put" }).click();
-  await cluster.evaluate((element: RaftCluster) => element.goTo(1000));
-  await expect(form.locator("output")).toHaveText(/^R\d redirects your .*x.*1.* not sent again/);
-});
-
-test("a frame reports the error to its parent", async ({ page, baseURL }) => {
-  await page.route("**/notes.html", (route) =>
-    route.fulfill({ contentType: "text/html", body: '<link rel="icon" href="data:,"><iframe>' }),
-  );
-  await page.goto("notes.html");
-  const { origin } = new URL(baseURL ?? "");
-  const query = new URLSearchParams({ origin, scenario: JSON.stringify(ONE_ATTEMPT), paused: "" });
-  const reply = await page.evaluate(
-    (address) =>
-      new Promise((resolve) => {
-        document.querySelector("iframe")?.setAttribute("src", address);
-        addEventListener("message", ({ source, data }) => {
-          if (data.event === "raft-ready") {
-            source?.postMessage({ raftarium: 1, id: "put", call: "put", args: ["x", "1"] });
-            source?.postMessage({ raftarium: 1, call: "play" });
-          } else if (data.id === "put") {
-            resolve(data);
-          }
-        });
-      }),
-    `player.html?${query}`,
-  );
-  expect(reply).toMatchObject({ error: GAVE_UP });
 });

@@ -30,71 +30,71 @@ async function expectStill(page: Page, cluster: Locator): Promise<void> {
   expect([frames, await nowUs(cluster)]).toEqual([0, before]);
 }
 
-test("a cluster on a hidden slide neither runs nor draws, and goes on when shown", async ({
-  page,
-}) => {
-  const cluster = await host(page, `<section><div>${TAG}</div></section>`);
-  const style = (text: string) =>
-    page
-      .locator("body > section")
-      .evaluate((slide, text) => slide.setAttribute("style", text), text);
-  const fade = "transition: opacity 0.3s;";
-  for (const [hidden, shown] of [
-    ["opacity: 0", ""],
-    ["visibility: hidden", ""],
-    [`${fade} opacity: 0`, fade],
-  ] as const) {
-    await style(hidden);
-    await expectStill(page, cluster);
-    await style(shown);
-    await expectRunning(cluster);
-  }
-});
-
-test("a slide may be hidden and shown by a style alone", async ({ page }) => {
+test("an invisible cluster stands still", async ({ page }) => {
   const cluster = await host(
     page,
-    `<input type="checkbox" id="hide"><section>${TAG}</section>`,
+    `<input type="checkbox" id="hide"><section><div>${TAG}</div></section>`,
     "<style>:checked + section { opacity: 0 }</style>",
   );
-  await call(cluster, (element) => element.pause());
-  await afterTimers(page, 1000);
-  await page.locator("#hide").check();
-  await call(cluster, (element) => void Object.assign(element, { paused: false }));
-  await expectStill(page, cluster);
-  await page.locator("#hide").uncheck();
-  await expectRunning(cluster);
-});
 
-test("a page may keep its cluster transparent until `raft-ready`", async ({ page }) => {
-  const cluster = await host(page, TAG);
-  const startedUs = await page.evaluate(async () => {
-    const element = document.createElement("raft-cluster");
-    element.style.opacity = "0";
-    document.body.replaceChildren(element);
-    await new Promise((resolve) => element.addEventListener("raft-ready", resolve));
-    await new Promise((resolve) => setTimeout(resolve, 600));
-    element.style.opacity = "1";
-    return element.simulation?.nowUs;
+  await test.step("a cluster on a hidden slide neither runs nor draws, and goes on when shown", async () => {
+    const style = (text: string) =>
+      page
+        .locator("body > section")
+        .evaluate((slide, text) => slide.setAttribute("style", text), text);
+    const fade = "transition: opacity 0.3s;";
+    for (const [hidden, shown] of [
+      ["opacity: 0", ""],
+      ["visibility: hidden", ""],
+      [`${fade} opacity: 0`, fade],
+    ] as const) {
+      await style(hidden);
+      await expectStill(page, cluster);
+      await style(shown);
+      await expectRunning(cluster);
+    }
   });
-  expect(startedUs).toBe(0);
-  await expectRunning(cluster);
-});
 
-test("a script's call lets a transparent cluster run, until it is next shown", async ({ page }) => {
-  const cluster = await host(page, TAG);
-  const answer = await page.evaluate(() => {
-    const element = document.createElement("raft-cluster");
-    element.style.opacity = "0";
-    element.speed = 1;
-    document.body.replaceChildren(element);
-    return element.put("x", "1");
+  await test.step("a slide may be hidden and shown by a style alone", async () => {
+    await call(cluster, (element) => element.pause());
+    await afterTimers(page, 1000);
+    await page.locator("#hide").check();
+    await call(cluster, (element) => void Object.assign(element, { paused: false }));
+    await expectStill(page, cluster);
+    await page.locator("#hide").uncheck();
+    await expectRunning(cluster);
   });
-  expect(answer).toBe("written");
-  await cluster.evaluate(({ style }) => Object.assign(style, { opacity: "1" }));
-  await afterTimers(page, 100);
-  await cluster.evaluate(({ style }) => Object.assign(style, { visibility: "hidden" }));
-  await expectStill(page, cluster);
-  await call(cluster, (element) => element.play());
-  await expectRunning(cluster);
+
+  await test.step("a page may keep its cluster transparent until `raft-ready`", async () => {
+    const startedUs = await page.evaluate(async () => {
+      const element = document.createElement("raft-cluster");
+      element.level = "none";
+      element.style.opacity = "0";
+      document.body.replaceChildren(element);
+      await new Promise((resolve) => element.addEventListener("raft-ready", resolve));
+      await new Promise((resolve) => setTimeout(resolve, 600));
+      element.style.opacity = "1";
+      return element.simulation?.nowUs;
+    });
+    expect(startedUs).toBe(0);
+    await expectRunning(cluster);
+  });
+
+  await test.step("a script's call lets a transparent cluster run, until it is next shown", async () => {
+    const answer = await page.evaluate(() => {
+      const element = document.createElement("raft-cluster");
+      element.level = "none";
+      element.style.opacity = "0";
+      element.speed = 1;
+      document.body.replaceChildren(element);
+      return element.put("x", "1");
+    });
+    expect(answer).toBe("written");
+    await cluster.evaluate(({ style }) => Object.assign(style, { opacity: "1" }));
+    await afterTimers(page, 100);
+    await cluster.evaluate(({ style }) => Object.assign(style, { visibility: "hidden" }));
+    await expectStill(page, cluster);
+    await call(cluster, (element) => element.play());
+    await expectRunning(cluster);
+  });
 });

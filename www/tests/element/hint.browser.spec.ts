@@ -5,7 +5,9 @@ import { host } from "./host-page.js";
 
 const FIGURE = '<raft-cluster scenario="failover" level="steps" data-poster="1.472" paused>';
 
-test("after a press on a replica and on “Crash”, the line tells of the crash", async ({ page }) => {
+test("after a press on a replica and on “Crash”, the line tells of the crash", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 390, height: 800 });
   const cluster = await host(page, `${FIGURE}</raft-cluster>`);
   const status = () => call(cluster, ({ controller }) => controller.state.statusLine?.text);
