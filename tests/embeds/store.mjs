@@ -47,7 +47,7 @@ export function checkStore(site, run) {
   cpSync(inCheckout("examples/replica.mjs"), join(site, "replica.mjs"));
   checkTypes(site, run);
 
-  assert.ok(env.RAFTARIUM_PROGRAM, "`cargo xtask test embeds` sets RAFTARIUM_PROGRAM");
+  assert.ok(env.RAFTARIUM_PROGRAM, "`cargo xtask test embeds-node` sets RAFTARIUM_PROGRAM");
   const judge = "judge --strict --lock-step --seed 1 --wait 60 --out run.html --".split(" ");
   run(site, env.RAFTARIUM_PROGRAM, ...judge, execPath, join(site, "replica.mjs"));
   assert.ok(readFileSync(join(site, "run.html"), "utf8").includes('"snapshot":true'), "the run has a snapshot");
