@@ -1,20 +1,18 @@
 //! The arguments of `cargo xtask test`, and the checks that they choose.
 
-use std::fmt::Write as _;
-
 use super::filter::{self, WITH_FILTER};
-use super::{CHECKS, Check, Tier, changed, wide};
+use super::group::{self, Group};
+use super::{CHECKS, Check, changed, wide};
 use crate::process::{Failure, Outcome, root};
 
 pub(super) const ALL: &str = "all";
-pub(super) const WIDE: &str = "wide";
-/// The names that choose the checks whose inputs have changed.
-const CHANGED: [&str; 2] = ["changed", "quick"];
+/// The name that chooses the checks whose inputs have changed.
+const CHANGED: &str = "changed";
 
 #[derive(clap::Args)]
-#[command(after_help = list())]
+#[command(after_help = group::overview(), after_long_help = group::with_checks())]
 pub(crate) struct Options {
-    /// `all`, `wide`, `changed [COMMIT]`, or the names of checks
+    /// `all`, `changed [COMMIT]`, or the names of groups and checks
     #[arg(value_name = "NAME")]
     pub(super) names: Vec<String>,
     /// Begin the random tests of `wide` at this seed instead of a new one
@@ -28,7 +26,7 @@ pub(crate) struct Options {
 /// The checks that the user has asked for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Choice {
-    pub(super) tiers: Vec<Tier>,
+    pub(super) groups: Vec<Group>,
     named: Vec<&'static str>,
     /// The commit with which `changed` compares the checkout.
     since: Option<String>,
@@ -38,24 +36,24 @@ impl Choice {
     pub(super) fn parse(names: &[impl AsRef<str>]) -> Result<Self, Failure> {
         let mut choice = Self::default();
         if names.is_empty() {
-            choice.tiers.push(Tier::First);
+            choice.groups.push(Group::First);
         }
         let mut previous = "";
         for name in names.iter().map(AsRef::as_ref) {
             if name == ALL {
-                choice.tiers.push(Tier::Second);
-            } else if name == WIDE {
-                choice.tiers.push(Tier::Wide);
-            } else if CHANGED.contains(&name) {
+                choice.groups.extend(Group::OF_ALL);
+            } else if name == CHANGED {
                 choice.since = Some("HEAD".to_owned());
             } else if let Some(check) = CHECKS.iter().find(|check| check.name == name) {
                 choice.named.push(check.name);
-            } else if CHANGED.contains(&previous) {
+            } else if let Some(group) = Group::named(name) {
+                choice.groups.push(group);
+            } else if previous == CHANGED {
                 choice.since = Some(name.to_owned());
             } else {
                 return Err(Failure::new(
-                    format!("there is no check '{name}'"),
-                    "`cargo xtask test --help` lists the checks",
+                    format!("there is no group or check '{name}'"),
+                    "`cargo xtask test --help` lists them",
                 ));
             }
             previous = name;
@@ -65,10 +63,10 @@ impl Choice {
 
     /// True if the user has named each check, and so wants to see its output.
     pub(super) fn is_by_name(&self) -> bool {
-        self.tiers.is_empty() && self.since.is_none()
+        self.groups.is_empty() && self.since.is_none()
     }
 
-    /// Refuses a filter that no check would take, or that would silently narrow a tier.
+    /// Refuses a filter that no check would take, or that would silently narrow a group.
     pub(super) fn allow_filter(&self, filter: &[String]) -> Outcome {
         let is_taken = self.named.iter().any(|name| WITH_FILTER.contains(name));
         if filter.is_empty() || (is_taken && self.is_by_name()) {
@@ -92,9 +90,9 @@ impl Choice {
             .ancestors()
             .any(|folder| folder.join(".git").exists())
         {
-            println!("This folder has no Git history, so every check runs.\n");
+            println!("This folder has no Git history, so every check of `all` runs.\n");
             let mut with_all = self.clone();
-            with_all.tiers.push(Tier::Second);
+            with_all.groups.extend(Group::OF_ALL);
             return Ok(with_all.checks_for(&[]));
         }
         let files = changed::files_since(root(), commit)?;
@@ -104,7 +102,7 @@ impl Choice {
                 "No file has changed since {commit}. To compare with another commit: cargo xtask test changed COMMIT"
             );
         } else if let Some(file) = files.iter().find(|file| changed::kinds_of(file).is_none()) {
-            println!("Any check may depend on {file}, so every check runs.\n");
+            println!("Any check may depend on {file}, so every check of `all` runs.\n");
         } else {
             let names: Vec<&str> = checks.iter().map(|check| check.name).collect();
             println!("The changes since {commit} choose: {}\n", names.join(" "));
@@ -113,13 +111,15 @@ impl Choice {
     }
 
     pub(super) fn checks_for(&self, changed_files: &[String]) -> Vec<&'static Check> {
+        let has_all = Group::OF_ALL.iter().all(|it| self.groups.contains(it));
         let mut chosen: Vec<&Check> = Vec::new();
         for check in CHECKS.iter().rev() {
             // `all` includes the first tier's tests.
-            if check.tier == Tier::First && self.tiers.contains(&Tier::Second) {
+            if check.group == Group::First && has_all {
                 continue;
             }
-            let is_asked_for = self.tiers.contains(&check.tier) || self.named.contains(&check.name);
+            let is_asked_for =
+                self.groups.contains(&check.group) || self.named.contains(&check.name);
             let is_affected = changed_files.iter().any(|file| is_affected_by(check, file));
             let is_needed = chosen
                 .iter()
@@ -132,32 +132,9 @@ impl Choice {
     }
 }
 
-/// Returns the names and descriptions of the checks, by tier.
-pub(crate) fn list() -> String {
-    let mut text = String::new();
-    for (tier, heading) in [
-        (Tier::First, "`cargo xtask test` runs:"),
-        (
-            Tier::Second,
-            "\n`cargo xtask test all` runs these, and `changed [COMMIT]` those whose inputs have changed:",
-        ),
-        (
-            Tier::Wide,
-            "\n`cargo xtask test wide` runs the cases of which `all` takes a sample, with new seeds:",
-        ),
-        (Tier::Named, "\nParts and variants of those checks:"),
-    ] {
-        let _ = writeln!(text, "{heading}");
-        for check in CHECKS.iter().filter(|check| check.tier == tier) {
-            let _ = writeln!(text, "  {:<16} {}", check.name, check.about);
-        }
-    }
-    text
-}
-
 fn is_affected_by(check: &Check, file: &str) -> bool {
     match changed::kinds_of(file) {
         Some(kinds) => kinds.iter().any(|kind| check.inputs.contains(kind)),
-        None => check.tier == Tier::Second,
+        None => Group::OF_ALL.contains(&check.group),
     }
 }

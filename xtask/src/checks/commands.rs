@@ -81,7 +81,7 @@ pub(super) fn lint_python() -> Commands {
     Ok(vec![check, format])
 }
 
-pub(super) fn lint() -> Commands {
+pub(super) fn lint_rust() -> Commands {
     setup::component("clippy", "clippy")?;
     let clippy = cargo_with("clippy --workspace --all-targets --locked -- -D warnings");
     Ok(vec![clippy])
@@ -96,12 +96,6 @@ pub(super) fn lint_wasm() -> Commands {
     cargo.args(build::shipped_options()?);
     cargo.args(["--", "-D", "warnings"]);
     Ok(vec![cargo])
-}
-
-pub(super) fn doc() -> Command {
-    let mut cargo = cargo_with("doc --workspace --no-deps --document-private-items --locked");
-    cargo.env("RUSTDOCFLAGS", "-D warnings");
-    cargo
 }
 
 pub(super) fn types() -> Vec<Command> {
@@ -216,10 +210,6 @@ pub(super) fn with_python() -> Command {
         cargo.env("PATH", env::join_paths(folders).unwrap_or(path));
     }
     cargo
-}
-
-pub(super) fn bench() -> Command {
-    cargo_with("test --locked --bench *")
 }
 
 pub(super) fn packages() -> Commands {
@@ -380,10 +370,6 @@ pub(super) fn page_short() -> Commands {
     }
     tests.env("RAFTARIUM_FIRST_TIER", "1");
     Ok(vec![tests])
-}
-
-pub(super) fn page_more() -> Commands {
-    Ok(vec![playwright(&["--grep", "@all"])?])
 }
 
 pub(super) fn playwright(filter: &[&str]) -> Result<Command, Failure> {

@@ -4,12 +4,15 @@ mod changed;
 pub(crate) mod choice;
 mod commands;
 mod filter;
+pub(crate) mod group;
 mod list;
 mod long_lines;
 mod queue;
 #[cfg(test)]
 mod readers;
 pub(crate) mod single;
+#[cfg(test)]
+mod targets;
 mod totals;
 mod wide;
 mod wine;
@@ -20,6 +23,7 @@ use std::process::Command;
 
 use self::changed::Input;
 use self::choice::{Choice, Options};
+use self::group::Group;
 use self::list::{CHECKS, FOR_PINNED_RUST};
 use crate::process::{Failure, Outcome, target};
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, NODE, NPM, Program};
@@ -32,7 +36,7 @@ Firefox and WebKit, embedding in other sites, and the linters.";
 struct Check {
     name: &'static str,
     about: &'static str,
-    tier: Tier,
+    group: Group,
     /// `changed` runs the check if a file of one of these kinds has changed.
     inputs: &'static [Input],
     needs: &'static [&'static Program],
@@ -45,18 +49,6 @@ struct Check {
     is_in_real_time: bool,
     /// Does the set-up, and returns the commands to run.
     commands: fn() -> Result<Vec<Command>, Failure>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Tier {
-    /// `cargo xtask test` runs the check, which is a cheaper part of a check of the second tier.
-    First,
-    /// `cargo xtask test all` runs the check.
-    Second,
-    /// `cargo xtask test wide` runs the check.
-    Wide,
-    /// The check repeats tests of other checks, and is in no tier.
-    Named,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,7 +72,7 @@ struct Finished {
 
 /// Runs the chosen checks. A failing check does not stop the others.
 ///
-/// A tier and `changed` print one line per check, and show a check's output only if it failed. Named checks run one after the
+/// A group and `changed` print one line per check, and show a check's output only if it failed. Named checks run one after the
 /// other, and print their output as they run.
 pub(crate) fn run(options: &Options) -> Outcome {
     let choice = Choice::parse(&options.names)?;
@@ -115,7 +107,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         println!("{cost}");
     }
     conclusion(&finished, &missing, &options.filter)?;
-    if choice.tiers == [Tier::First] {
+    if choice.groups == [Group::First] {
         println!(
             "These checks passed {} tests.\n{ALL_ADDS}",
             passed_tests(&chosen)?
@@ -187,7 +179,7 @@ fn choose_seed(checks: &[&Check], named: Option<u64>) -> Outcome {
     if let Some(seed) = named {
         wide::FIRST_SEED.get_or_init(|| seed);
     }
-    if checks.iter().any(|check| check.tier == Tier::Wide) {
+    if checks.iter().any(|check| check.group == Group::Wide) {
         let seed = wide::first_seed();
         println!("The random tests begin at seed {seed}. To repeat them, add --seed {seed}\n");
     } else if named.is_some() {
@@ -262,7 +254,7 @@ fn conclusion(finished: &[Finished], missing: &[&Program], filter: &[String]) ->
     let mut hint = format!("to run them: cargo xtask test {}", names.join(" "));
     if CHECKS
         .iter()
-        .any(|check| check.tier == Tier::Wide && names.contains(&check.name))
+        .any(|check| check.group == Group::Wide && names.contains(&check.name))
     {
         let _ = write!(hint, " --seed {}", wide::first_seed());
     }

@@ -125,8 +125,8 @@ mod tests {
 
     #[test]
     fn a_check_that_waits_for_a_build_holds_up_no_other() {
-        let mut queue = Queue::new(&chosen(&["page", "doc"]));
-        assert_eq!(start_all(&mut queue), ["site", "doc"]);
+        let mut queue = Queue::new(&chosen(&["page", "format"]));
+        assert_eq!(start_all(&mut queue), ["format", "site"]);
         queue.finish("site", Status::Passed);
         assert_eq!(start_all(&mut queue), ["page"]);
     }
@@ -142,9 +142,9 @@ mod tests {
 
     #[test]
     fn checks_in_real_time_run_only_beside_each_other() {
-        let mut queue = Queue::new(&chosen(&["real-time", "real-time-go", "lint"]));
-        assert_eq!(start_all(&mut queue), ["lint"]);
-        queue.finish("lint", Status::Passed);
+        let mut queue = Queue::new(&chosen(&["real-time", "real-time-go", "lint-rust"]));
+        assert_eq!(start_all(&mut queue), ["lint-rust"]);
+        queue.finish("lint-rust", Status::Passed);
         assert_eq!(start_all(&mut queue), ["real-time", "real-time-go"]);
     }
 }

@@ -49,7 +49,7 @@ mod tests {
 running 120 tests
 test result: ok. 100 passed; 0 failed; 20 ignored; 0 measured; 7 filtered out; finished in 0.51s
 test result: FAILED. 20 passed; 1 failed; 0 ignored; 1 filtered out; finished in 9.02s
-  ✓  9 [chromium] › tests/own/stages.spec.ts:13:1 › 7 passed (2.1s)
+  ✓  9 [node] › tests/own/stages.spec.ts:13:1 › 7 passed (2.1s)
   1 skipped
   3 passed (1.2m)";
         assert_eq!(passed_tests(output), 123);

@@ -1,4 +1,5 @@
-//! The commands of `cargo xtask test wide`, which run the cases of which the other checks take a sample.
+//! The commands of `cargo xtask test wide`, which run the cases of which the other checks take a sample, and
+//! other people's pinned programs.
 
 use std::hash::{BuildHasher, RandomState};
 use std::process::Command;
@@ -61,6 +62,12 @@ pub(super) fn documents() -> Commands {
         commands::documents(commands::WITH_PANDOC_3, &["latex"])?,
         commands::documents(commands::WITH_PANDOC_2, &["office", "latex"])?,
     ])
+}
+
+pub(super) fn rustdoc() -> Command {
+    let mut cargo = cargo_with("doc --workspace --no-deps --document-private-items --locked");
+    cargo.env("RUSTDOCFLAGS", "-D warnings");
+    cargo
 }
 
 pub(super) fn embeds() -> Commands {
