@@ -5,7 +5,7 @@ import { LAUNCH_OPTIONS } from "./tests/fixture/launch.mjs";
 // `cargo xtask test page` builds the site, finds the browser and picks a free port.
 const port = Number(env.RAFTARIUM_PORT ?? 4733);
 const isQuickBuild = Boolean(env.RAFTARIUM_FIRST_TIER);
-// Both have the solutions. `tests/own/published.spec.ts` tests how the default site differs.
+// Both have the solutions. `tests/own/published.browser.spec.ts` tests how the default site differs.
 const site = isQuickBuild ? "dist-dev" : "dist-solutions";
 
 // Served below a path, as the site may be: an address that is not relative fails here.

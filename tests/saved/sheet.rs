@@ -43,7 +43,7 @@ fn the_link_holds_the_whole_sheet_except_its_solutions() {
     assert_eq!((link.title, link.own_seed), (file.title, true));
 }
 
-/// The page of commit bc2af024 saved this file. `www/tests/saved.spec.ts` continues from it.
+/// The page of commit bc2af024 saved this file. `www/tests/saved.browser.spec.ts` continues from it.
 #[test]
 fn a_homework_file_earns_its_points() {
     let file = concat!(

@@ -1,4 +1,4 @@
-//! Tests the readers that the page has too. `www/tests/story/shared-cases.spec.ts` gives it the same cases.
+//! Tests the readers that the page has too. The files `www/tests/story/shared-cases.*` give it the same cases.
 
 use std::collections::BTreeMap;
 

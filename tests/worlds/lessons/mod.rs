@@ -25,8 +25,8 @@
 //!   the goal.
 //! - At every pause, one of its `not_yet` cases must hold and say what is missing.
 //! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/features/guide/chapters/course.ts`
-//!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes every first move, and tries to win after each
-//!   dead end.
+//!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes first moves (all of them in `wide`), and
+//!   tries to win after each dead end.
 
 mod decide;
 mod exercises;

@@ -1,4 +1,4 @@
-/** A figure's poster, its counter and its button that heals. `tests/element/poster.spec.ts` has the attribute and print. */
+/** A figure's poster, its counter and its button that heals. `tests/element/poster.browser.spec.ts` has the attribute and print. */
 
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
