@@ -57,10 +57,10 @@ function eventsFromNow(page: Page) {
 const linkOf = (cluster: Locator) => call(cluster, ({ link }) => link ?? "");
 
 test("a cluster that has run prints its moment", async ({ sharedPage: page }) => {
-  const cluster = await withValue(page, 'layout="disk" level="none"');
-  const link = await linkOf(cluster);
+  const link = await linkOf(await withValue(page, 'layout="disk" level="none"'));
 
   await test.step("a cluster whose memory was freed prints as the reader left it", async () => {
+    const cluster = await withValue(page, 'level="none"');
     expect((await preparedForPrint(page))[0]).not.toContain("Crashed");
     await call(cluster, (element) => {
       element.apply({ crash: { replica: 2 } });

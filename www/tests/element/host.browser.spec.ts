@@ -268,8 +268,12 @@ test("a page has two elements", async ({ sharedPage: page }) => {
       return { link: element.link ?? "", events: element.simulation?.events };
     });
     expect(link).toMatch(/^#run\.1/);
-    await call(second, (element) => element.play());
+    // This element has no seed, which would replace the link's.
+    await second.evaluate((element) => {
+      element.outerHTML = '<raft-cluster id="second"></raft-cluster>';
+    });
     await second.scrollIntoViewIfNeeded();
+    await ready(second);
     await second.evaluate((element, link) => element.setAttribute("link", link), link);
     await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
     await expect.poll(async () => (await view(second)).events).toBe(events);

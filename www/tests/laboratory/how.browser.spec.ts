@@ -136,18 +136,20 @@ test("the help works by keyboard, and moves the focus", async ({ page }) => {
       await expect(cluster.locator(`raft-${part}:focus-within`)).toBeVisible();
     }
   });
+});
 
-  await test.step("the paper's variables open at the leader, and the narrator is back at the next visit", async () => {
-    await call(cluster, ({ controller }) => controller.closePanel());
-    const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
-    await expect(narrator).toBeChecked();
-    await how(cluster, words.names.variables);
-    const menu = cluster.locator("raft-action-menu");
-    await expect(menu.getByRole("group", { name: "Variables" })).toBeFocused();
-    await expect(menu).toContainText("nextIndex");
-    await expect(cluster.locator("p.status")).toHaveText(words.variables);
-    await expect(narrator).not.toBeChecked();
-    await page.reload();
-    await expect(narrator).toBeChecked();
-  });
+test("the paper's variables open at the leader, and the narrator is back at the next visit", async ({
+  page,
+}) => {
+  const cluster = await openAsVisitor(page);
+  const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
+  await expect(narrator).toBeChecked();
+  await how(cluster, words.names.variables);
+  const menu = cluster.locator("raft-action-menu");
+  await expect(menu.getByRole("group", { name: "Variables" })).toBeFocused();
+  await expect(menu).toContainText("nextIndex");
+  await expect(cluster.locator("p.status")).toHaveText(words.variables);
+  await expect(narrator).not.toBeChecked();
+  await page.reload();
+  await expect(narrator).toBeChecked();
 });
