@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, goTo, nextFrames, ready, replica, test, view } from "../cluster.js";
-import { EVERY_CASE, EVERY_SIZE } from "../wide.js";
+import { EVERY_SIZE } from "../wide.js";
 import { rehost, replaceBody } from "./host-page.js";
 
 const TABLE = "<raft-logs answers>\nS1: 5 6 7\nS2: 5 8\nS3: 5 8\n</raft-logs>";
@@ -224,58 +224,29 @@ for (const width of EVERY_SIZE ? [360, 1000] : [360]) {
   });
 }
 
-/** Each figure with the parts that it fetches, in their order, and a selector that matches once it has started. */
-const FIGURES = [
-  { figure: TABLE, parts: ["table", "tables_bg"], live: ".finding:first-child" },
-  { figure: CLUSTER, parts: ["cluster", "player_bg"], live: '[aria-label^="R1,"]' },
-  { figure: LESSON, parts: ["guided", "chapters"], live: "raft-guide h2" },
-];
-
-/** Shows a figure twice while these parts fail, and lets one more part arrive before each retry. */
-async function expectRetries(
-  page: Page,
-  { figure, parts, live }: (typeof FIGURES)[number],
-  show: (page: Page, content: string) => Promise<unknown>,
-): Promise<void> {
-  const fileOf = (part: string) => `**/raftarium-parts/${part}-*`;
-  for (const part of parts) {
-    await page.route(fileOf(part), (route) => route.fulfill({ status: 503 }));
-  }
-  await show(page, figure.repeat(2));
-  for (const part of parts) {
-    const alerts = page.getByRole("alert").filter({ hasText: `raftarium-parts/${part}-` });
-    await expect(alerts).toHaveCount(2);
-    await page.unroute(fileOf(part));
+for (const [part, figure, live] of [
+  ["cluster", CLUSTER, '[aria-label^="R1,"]'],
+  ["player_bg", CLUSTER, '[aria-label^="R1,"]'],
+  ["guided", LESSON, "raft-guide h2"],
+  ["chapters", LESSON, "raft-guide h2"],
+  ["table", TABLE, ".finding:first-child"],
+  ["tables_bg", TABLE, ".finding:first-child"],
+] as const) {
+  test(`if ${part} fails to load, each figure says so, and one retry loads all`, {
+    tag: part.endsWith("_bg") ? "@full-site" : [],
+  }, async ({ page, complaints }) => {
+    const file = `**/raftarium-parts/${part}-*`;
+    await page.route(file, (route) => route.fulfill({ status: 503 }));
+    await openLight(page, figure.repeat(2));
+    await expect(page.getByRole("alert").filter({ hasText: "raftarium-parts" })).toHaveCount(2);
+    await page.unroute(file);
     await page.getByRole("button", { name: "Try again" }).first().click();
-  }
-  await expect(page.locator(live)).toHaveCount(2);
-  await expect(page.getByRole("alert")).toHaveCount(0);
-  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  await expect(page.locator(".printout > svg")).toHaveCount(2);
-}
-
-test("if a part fails to load, each figure says so, and one retry loads all", {
-  tag: "@full-site",
-}, async ({ page, complaints }) => {
-  for (const [at, figure] of FIGURES.entries()) {
-    // A table's two parts are one download, which reports only its first failure.
-    const parts = figure.figure === TABLE ? ["tables_bg"] : figure.parts;
-    await test.step(parts.join(" and "), () =>
-      expectRetries(page, { ...figure, parts }, at === 0 ? openLight : replaceBody),
-    );
-  }
-  expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
-});
-
-for (const figure of EVERY_CASE ? FIGURES : []) {
-  for (const part of figure.parts) {
-    test(`if only ${part} fails to load in a new page, one retry loads all`, {
-      tag: ["@full-site", "@wide"],
-    }, async ({ page, complaints }) => {
-      await expectRetries(page, { ...figure, parts: [part] }, openLight);
-      expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
-    });
-  }
+    await expect(page.locator(live)).toHaveCount(2);
+    await expect(page.getByRole("alert")).toHaveCount(0);
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await expect(page.locator(".printout > svg")).toHaveCount(2);
+    expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
+  });
 }
 
 test("a cluster outlives downloads that it no longer needs, or whose message was closed", async ({

@@ -103,11 +103,6 @@ test("a poster on paper", async ({ page }) => {
   await test.step("a figure that has ended by itself prints its poster, unless its reader has acted", async () => {
     const playToTheEnd = async () => {
       await cluster.getByRole("button", { name: "Play", exact: true }).click();
-      // The figure then ends without the pauses in which a reader reads each sentence.
-      await call(cluster, ({ controller }) => {
-        controller.narrator.on("skip");
-        controller.pace.speed = 3;
-      });
       await expect(cluster.locator("raft-now .again")).toBeVisible();
     };
     // A reader who has gone back has chosen a moment, but leaves it by playing on.

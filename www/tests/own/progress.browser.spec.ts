@@ -16,38 +16,36 @@ import {
   write,
 } from "./workbench.js";
 
-test("the first stage's tick follows the code and its tests", async ({ page }) => {
-  await test.step("a kept test that fails takes the tick, until it is removed", async () => {
-    await open(page, "store", solution("store").replace("to : value", "to : value % 987654"));
-    const tick = page.getByRole("link", { name: /^Stage 1: Store, passed/ });
-    await needOneRun(page);
-    await runTests(page);
-    await expect(tick).toBeVisible();
-    await startPaused(page);
-    await page.getByRole("spinbutton", { name: "Value" }).fill("987655");
-    await button(page, "Write to n1").click();
-    await expect(heading(page)).toContainText("write");
-    await button(page, "Read from n1").click();
-    await expect(page.locator(".cm-amber")).toContainText("reply(");
-    await button(page, "Keep as a test").click();
-    await expect(tick).toHaveCount(0);
-    await page.reload();
-    await runTests(page);
-    await expect(page.locator(".random.passed")).toBeVisible();
-    await expect(page.locator(".kept.failed")).toContainText("no tick");
-    await expect(tick.or(page.locator(".act .next"))).toHaveCount(0);
-    await page.getByRole("button", { name: /^Remove the test/ }).dblclick();
-    await expect(tick).toBeVisible();
-  });
+test("a kept test that fails takes the tick, until it is removed", async ({ page }) => {
+  await open(page, "store", solution("store").replace("to : value", "to : value % 987654"));
+  const tick = page.getByRole("link", { name: /^Stage 1: Store, passed/ });
+  await needOneRun(page);
+  await runTests(page);
+  await expect(tick).toBeVisible();
+  await startPaused(page);
+  await page.getByRole("spinbutton", { name: "Value" }).fill("987655");
+  await button(page, "Write to n1").click();
+  await expect(heading(page)).toContainText("write");
+  await button(page, "Read from n1").click();
+  await expect(page.locator(".cm-amber")).toContainText("reply(");
+  await button(page, "Keep as a test").click();
+  await expect(tick).toHaveCount(0);
+  await page.reload();
+  await runTests(page);
+  await expect(page.locator(".random.passed")).toBeVisible();
+  await expect(page.locator(".kept.failed")).toContainText("no tick");
+  await expect(tick.or(page.locator(".act .next"))).toHaveCount(0);
+  await page.getByRole("button", { name: /^Remove the test/ }).dblclick();
+  await expect(tick).toBeVisible();
+});
 
+test("a stored tick holds only for the code that earned it", async ({ page }) => {
   await test.step("a stage that fails now has a cross, except with the code that passed it", async () => {
-    await write(page, "let let;");
+    await open(page, "store", "let let;");
     await page.evaluate((print) => {
       localStorage.setItem("raftarium.stage.store", "own");
       localStorage.setItem("raftarium.stage-code.store", print);
     }, fingerprint("// passed"));
-    // The page prefers the ticks that it has seen earned to the stored ones.
-    await page.reload();
     await runTests(page);
     await expect(
       link(page, "Stage 1: Store, passed earlier, but failed in the last run"),

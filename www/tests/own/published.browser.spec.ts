@@ -23,6 +23,16 @@ const SITE = "./published/";
 const linksToExamples = (page: Page) => page.locator('a[href^="#own.write."]');
 
 test("the default site", { tag: "@full-site" }, async ({ page }) => {
+  await test.step("says at the address of a solution or a puzzle that it leaves them out", async () => {
+    for (const name of ["solution-replication", "puzzle-1", "right"]) {
+      await page.goto(`${SITE}#own.write.${name}`);
+      await expect(page.getByRole("alert")).toHaveText(words.left_out);
+      await expect(menu(page).locator("option:checked")).toHaveText(words.skeleton);
+      await link(page, "Stage 1: Store").click();
+      await expect(page.getByRole("alert")).toHaveCount(0);
+    }
+  });
+
   await test.step("has each stage with its hint, and offers only the starter as a solution", async () => {
     await page.goto(`${SITE}#own`);
     await expect(link(page, words.open_stages)).toBeVisible();
@@ -48,16 +58,6 @@ test("the default site", { tag: "@full-site" }, async ({ page }) => {
     await write(page, solution("store").replaceAll("store", "mine"));
     await needOneRun(page);
     expect(await run(page)).toMatch(/^Stage 1 passed/);
-  });
-
-  await test.step("says at the address of a solution or a puzzle that it leaves them out", async () => {
-    for (const name of ["solution-replication", "puzzle-1", "right"]) {
-      await page.goto(`${SITE}#own.write.${name}`);
-      await expect(page.getByRole("alert")).toHaveText(words.left_out);
-      await expect(menu(page).locator("option:checked")).toHaveText(words.skeleton);
-      await link(page, "Stage 1: Store").click();
-      await expect(page.getByRole("alert")).toHaveCount(0);
-    }
   });
 
   await test.step("opens code in a link, and a draft of a puzzle with its hints", async () => {
