@@ -82,10 +82,10 @@ test("the table runs dropped files", async ({ page, complaints }) => {
     }
     // Files can be dropped anywhere, even on a heading far from the table.
     await drop(page, page.getByRole("heading", { name: "Raftarium" }), THREE);
+    await expect(row(course, "storm")).toHaveCount(2);
     await done(course);
     expect(await saved(page, course, "Save as Markdown")).toBe(pinned("compared.md"));
     expect(await saved(page, course, "Save as CSV")).toBe(pinned("compared.csv"));
-    await expect(row(course, "storm")).toHaveCount(2);
     await expect(row(course, "storm").last()).toContainText("bonus below 0.300 ms");
     await expect(course.getByText("malformed", { exact: true }).last()).toBeVisible();
     await expect(course.getByText("lifetime: must be 5 to 600, not 4")).toBeVisible();

@@ -98,3 +98,17 @@ test("a slide gets a story's fragments only when its deck has started", async ({
   await page.locator(".reveal").dispatchEvent("ready");
   await expect(page.locator(".fragment")).toHaveCount(1);
 });
+
+test("a block is drawn only after its host has hydrated the page", async ({ page }) => {
+  const docusaurus = `<script>
+    const { dataset } = document.documentElement;
+    dataset.hasHydrated = false;
+    onload = () => setTimeout(() => {
+      dataset.early = document.querySelectorAll("raft-logs").length;
+      dataset.hasHydrated = true;
+    }, 500);
+  </script>`;
+  await openNotes(page, `${docusaurus}${SCRIPT}${BLOCKS}`);
+  await expect(page.locator("html")).toHaveAttribute("data-early", "0");
+  await expect(page.locator("raft-logs")).toHaveCount(3);
+});

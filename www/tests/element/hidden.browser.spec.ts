@@ -56,6 +56,8 @@ test("an invisible cluster stands still", async ({ page }) => {
   });
 
   await test.step("a slide may be hidden and shown by a style alone", async () => {
+    // The end of a transition would tell the cluster.
+    await page.locator("body > section").evaluate((slide) => slide.removeAttribute("style"));
     await call(cluster, (element) => element.pause());
     await afterTimers(page, 1000);
     await page.locator("#hide").check();

@@ -52,7 +52,7 @@ export const STAGES: readonly { width: number; height?: number }[] = [
   { width: 837, height: 290 },
 ];
 
-/** Returns every third stage, and other ones at the next turn. A test that calls this needs the tag `@wide`. */
+/** Returns every third stage; `turn` chooses which third. A test that calls this needs the tag `@wide`. */
 export function stagesAt(turn: number, stages = STAGES): typeof STAGES {
   return stages.filter((_, at) => EVERY_SIZE || (at + turn) % 3 === 0);
 }

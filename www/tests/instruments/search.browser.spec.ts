@@ -169,5 +169,6 @@ test("on a phone questions are asked, and their searches are stopped", async ({ 
     await button(search, "Can this happen?").click();
     await search.locator(".questions button").last().click();
     await expect(search.locator(".verdict")).toContainText("Yes.");
+    expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
   });
 });

@@ -32,6 +32,11 @@ test("the membership panel leads from three to five through a joint configuratio
   const panel = cluster.locator("raft-membership-panel");
   const change = panel.getByRole("button", { name: "Change" });
   await expect(change).toBeDisabled();
+  await panel.getByRole("radio", { name: "R4 learner" }).check();
+  await panel.getByRole("radio", { name: "R1 out" }).check();
+  await expect(change).toBeEnabled();
+  await panel.getByRole("button", { name: "Reset" }).click();
+  await expect(change).toBeDisabled();
   await panel.getByRole("radio", { name: "R4 voter" }).check();
   await panel.getByRole("radio", { name: "R5 voter" }).check();
   await change.click();

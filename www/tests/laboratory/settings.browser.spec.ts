@@ -116,4 +116,24 @@ test("the fields of the tab “Settings” take typed values", async ({ page }) 
     await expect(reads).toHaveValue("read_index");
     await expect(checkQuorum).not.toBeChecked();
   });
+
+  await test.step("the other numbers can be typed, and stay in the next run", async () => {
+    await reopen(cluster);
+    const numbers = Object.entries({
+      "Loss, %": 5,
+      "Write to, ms": 4,
+      "Every N entries": 9,
+      "Heartbeat every": 7,
+      Clients: 2,
+      [words.extra_replicas_not_members]: 1,
+    });
+    for (const [label, value] of numbers) {
+      await type(cluster, label, value);
+    }
+    await cluster.getByRole("button", { name: words.restart }).click();
+    await expect.poll(async () => (await view(cluster)).replicas.length).toBe(6);
+    for (const [name, value] of numbers) {
+      await expect(cluster.getByRole("spinbutton", { name, exact: true })).toHaveValue(`${value}`);
+    }
+  });
 });

@@ -100,8 +100,14 @@ test("the first steps of lesson 1 play, wait, and keep their address", async ({ 
   await test.step("who asks for reduced motion gets the moments without the way there", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     expect(await resting(cluster)).toBe(1_013_500);
-    await next(cluster);
-    expect(await call(cluster, ({ controller }) => controller.state.guide?.phase)).toBe("waiting");
+    // The phase is read in the task of the press, because the hurried way would soon end too.
+    const phase = await cluster
+      .getByRole("button", { name: "Next" })
+      .evaluate((button: HTMLElement) => {
+        button.click();
+        return document.querySelector("raft-cluster")?.controller.state.guide?.phase;
+      });
+    expect(phase).toBe("waiting");
   });
 
   await test.step("the address keeps the step", async () => {

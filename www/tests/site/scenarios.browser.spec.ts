@@ -118,4 +118,9 @@ test("the laboratory opens a scenario in each way", async ({ page }) => {
     await pick(cluster, `${STORY}\nS2 leads`, "mine.txt");
     await expect(cluster.getByText("Line 5: ").first()).toBeVisible();
   });
+
+  await test.step("a bad seed in the address is named", async () => {
+    await openPage(page, "?scenario=bridge&seed=-5");
+    await expect(cluster.getByRole("alert")).toContainText("-5 is not a whole number");
+  });
 });

@@ -17,7 +17,7 @@ pub(super) enum Group {
     Hosts,
     Replicas,
     Wide,
-    /// The checks that repeat tests of other checks, and run only if they are named.
+    /// The checks that repeat tests of other checks.
     Apart,
 }
 
@@ -31,7 +31,7 @@ const NAMED: [(Group, &str, &str); 8] = [
     (
         Group::Build,
         "build",
-        "the site, the shipped files and the manual build, with their types and sizes",
+        "builds the site, the shipped files and the manual, and checks types and sizes",
     ),
     (
         Group::Rust,
@@ -46,7 +46,7 @@ const NAMED: [(Group, &str, &str); 8] = [
     (
         Group::Browsers,
         "browsers",
-        "the page and the bindings in Firefox and WebKit",
+        "the page in Firefox and WebKit, and the bindings in Firefox",
     ),
     (
         Group::Hosts,
@@ -103,7 +103,10 @@ pub(super) fn with_checks() -> String {
     let named = NAMED.map(|(group, name, about)| (group, format!("{name}: {about}")));
     let others = [
         (Group::First, "The first tier:".to_owned()),
-        (Group::Apart, "Only by name:".to_owned()),
+        (
+            Group::Apart,
+            "Parts and variants of those checks:".to_owned(),
+        ),
     ];
     let mut text = INTRODUCTION.to_owned();
     for (group, heading) in named.into_iter().chain(others) {
