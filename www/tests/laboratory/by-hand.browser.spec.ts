@@ -17,7 +17,7 @@ const DIGEST = /by-hand\.link (\w+)/.exec(
 )?.[1];
 
 /** The numbers of moves that the keyboard makes, before the mouse makes the rest. The first twelve reach five kinds of button. */
-const MOVES_BY_KEYBOARD = EVERY_CASE ? [0, Infinity] : [12];
+const MOVES_BY_KEYBOARD = EVERY_CASE ? [0, 43] : [12];
 
 async function openByHand(page: Page): Promise<Locator> {
   const cluster = await openAsVisitor(page, "?scenario=by-hand");
@@ -71,11 +71,11 @@ function withFlawAfter(moves: string[]) {
   return run;
 }
 
-test("“Help” leads to the run by hand, where Figure 8 takes 43 presses of the keyboard or the mouse", {
-  tag: "@wide",
-}, async ({ page }) => {
-  const cluster = await openAsVisitor(page);
-  for (const byKeyboard of MOVES_BY_KEYBOARD) {
+for (const byKeyboard of MOVES_BY_KEYBOARD) {
+  test(`“Help” leads to the run by hand, where Figure 8 takes 43 presses, ${byKeyboard} of them by keyboard`, {
+    tag: "@wide",
+  }, async ({ page }) => {
+    const cluster = await openAsVisitor(page);
     await openHelp(cluster, "Cause faults");
     await cluster.getByRole("button", { name: "Deliver each message yourself" }).click();
     await expectMoves(cluster, 0);
@@ -93,8 +93,8 @@ test("“Help” leads to the run by hand, where Figure 8 takes 43 presses of th
     expect(replicas.map(({ log }) => log.terms.join(""))).toEqual(["1", "1", "2", "", "2"]);
     expect(await call(cluster, ({ simulation }) => simulation?.digest())).toBe(DIGEST);
     await expect(cluster.getByRole("button", { name: /Cut off|Heal/ })).toHaveCount(0);
-  }
-});
+  });
+}
 
 test("the panel of a run by hand lists the messages, and leaves the picture in view", async ({
   sharedPage: page,
