@@ -10,7 +10,7 @@ import type {
   RaftStepDetail,
   RaftStory,
 } from "../src/app/embed/module.js";
-import type { LAYOUTS } from "../src/model/core/state.js";
+import type { LAYOUTS } from "../src/model/state/state.js";
 
 type Optional<Values> = { [Name in keyof Values]?: Values[Name] | undefined };
 

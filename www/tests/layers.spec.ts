@@ -56,7 +56,7 @@ test("neither the layers nor their folders import each other in a cycle", () => 
 test("an upward import and a cycle within a layer are both found", () => {
   const imports = allImports();
   for (const [from, to, depth] of [
-    ["model/core/state.ts", "features/guide/guide.js", 1],
+    ["model/state/state.ts", "features/guide/guide.js", 1],
     ["features/report/run.ts", "features/own/start.js", 2],
   ] as const) {
     expect(cyclicImports([...imports, [from, to]], depth)).toContain(`${from} imports ${to}`);

@@ -1,7 +1,7 @@
 /** Operates the laboratory and a figure with the keyboard alone. */
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import {
   call,
   expect,

@@ -1,7 +1,7 @@
 /** The laboratory's parts are in sight, its targets are large enough, and no width makes it scroll sideways. */
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import type { Tab } from "../../src/model/core/state.js";
+import type { Tab } from "../../src/model/state/state.js";
 import { call, expect, goTo, laidOut, openPage, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { EVERY_SIZE } from "../wide.js";

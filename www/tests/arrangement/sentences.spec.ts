@@ -3,7 +3,7 @@ import { narratorRoom } from "../../src/app/element/arrangements.js";
 import { type Controls, partsIn } from "../../src/app/element/options.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { statusLine } from "../../src/cluster/controls/status-line.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { textIn } from "../rendered.js";

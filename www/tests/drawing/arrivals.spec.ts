@@ -1,8 +1,8 @@
 /** Captions that wait for a message. */
 import { readFileSync } from "node:fs";
 import type { Scenario } from "../../pkg/raftarium.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS } from "../../src/model/commands.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { ARRANGEMENTS } from "../geometry/pictures.js";
 import { test } from "../laboratory/model.js";

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { HappeningField, HappeningKind, type MessageKind } from "../../pkg/raftarium.js";
 import { Downsampler } from "../../src/cluster/spacetime/downsample.js";
-import type { Trace } from "../../src/model/core/time/trace.js";
+import type { Trace } from "../../src/model/world/trace.js";
 
 const KINDS: readonly MessageKind[] = ["heartbeat", "vote_denied"];
 

@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { env } from "node:process";
-import { captionsAt } from "../../src/model/core/time/captions.js";
+import { captionsAt } from "../../src/model/state/captions.js";
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { COLUMN, drawStop, GALLERY, PHONE, posterOf, type Stop, stopsOf } from "./stops.js";

@@ -1,6 +1,6 @@
 /** The logs on the laboratory's stage: which entries are visible, and what their cells and rows say. */
 
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { planStage } from "../../src/picture/paint/layouts/plan.js";
 import { Painter } from "../../src/picture/paint/painter.js";

@@ -2,7 +2,7 @@
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../src/base/text/say.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { Overwrites } from "../../src/model/describe/overwrites.js";
 import type { Overwrite } from "../../src/picture/scene/scene.js";
 import { expect } from "../cluster.js";

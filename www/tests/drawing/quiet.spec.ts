@@ -1,8 +1,8 @@
 /** Counts the frames of a cluster in which little happens, on a supplied clock. */
 import { type Action, MessageField } from "../../pkg/raftarium.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import type { Frame } from "../../src/model/core/session.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS } from "../../src/model/commands.js";
+import type { Frame } from "../../src/model/run/session.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 

@@ -1,5 +1,5 @@
 /** Compares each stop of the gallery with the same moment, reached in other ways. */
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { EVERY_CASE } from "../wide.js";

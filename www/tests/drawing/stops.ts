@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { stageParts } from "../../src/app/element/arrangements.js";
 import { layoutIn, partsIn } from "../../src/app/element/options.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import { posterUsIn } from "../../src/model/core/poster.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { Overwrites } from "../../src/model/describe/overwrites.js";
+import { posterUsIn } from "../../src/model/time/poster.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { goodHeightFor } from "../../src/picture/paint/layouts/plan.js";
 import type { Look, StageParts } from "../../src/picture/paint/look.js";
 import type { Scene } from "../../src/picture/scene/scene.js";

@@ -1,8 +1,8 @@
 /** A cluster in Node.js that has a host: the host hears its events, and takes it in and out of the page. */
 import { setImmediate } from "node:timers/promises";
 import { CORE } from "../../src/base/wasm/load.js";
-import { Controller } from "../../src/model/core/controller.js";
-import type { Failure, RaftClusterEventMap } from "../../src/model/core/events.js";
+import { Controller } from "../../src/model/controller.js";
+import type { Failure, RaftClusterEventMap } from "../../src/model/state/events.js";
 import { expect } from "../cluster.js";
 import { type Driver, FRAMES_MAX } from "../driver.js";
 import { test as base } from "../laboratory/model.js";

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import type { Action, Notice, Scenario, View } from "../../pkg/raftarium.js";
 import { type Caption, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
-import { goOn, inCopy, playedTo } from "../../src/model/core/world/copies.js";
+import { goOn, inCopy, playedTo } from "../../src/model/world/copies.js";
 import { type Learner, put, withLearner } from "../lessons/learner.js";
 import { EVERY_CASE, seeds } from "../wide.js";
 import { CRASH, randomRun } from "./random-run.js";

@@ -2,8 +2,8 @@
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../src/base/text/say.js";
-import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { sceneOf } from "../../src/model/describe/simulated.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
 import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { isIn, middleOf } from "./ink.js";
 import {

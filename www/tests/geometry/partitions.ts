@@ -1,8 +1,8 @@
 /** Partitions that are hard to draw, and their scenes as the laboratory makes them. */
 import type { Action, Simulation } from "../../pkg/raftarium.js";
-import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import type { SceneOptions } from "../../src/model/describe/options.js";
 import { sceneOf } from "../../src/model/describe/simulated.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
 import type { Scene } from "../../src/picture/scene/scene.js";
 import { runFor, withValues } from "./moments.js";
 

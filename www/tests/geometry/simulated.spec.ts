@@ -3,8 +3,8 @@
 import { test } from "@playwright/test";
 import type { Simulation } from "../../pkg/raftarium.js";
 import { currentLanguage, ENGLISH } from "../../src/base/text/language.js";
-import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
 import type { StageParts } from "../../src/picture/paint/look.js";
 import type { Regions } from "../../src/picture/scene/scene.js";
 import { EVERY_SIZE } from "../wide.js";

@@ -1,6 +1,6 @@
 /** The links between the lessons and the laboratory keep the state of both. */
 
-import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import { call, expect, test, view } from "../cluster.js";
 import { openScreen } from "../lessons/lesson-screens.js";
 

@@ -8,7 +8,7 @@ import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/c
 import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";

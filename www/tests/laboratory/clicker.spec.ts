@@ -1,11 +1,11 @@
 /** “Step forward” and “Step back” while the narrator is on. */
 import type { Action } from "../../pkg/raftarium.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import type { Fact } from "../../src/model/core/narrator/facts.js";
-import { notesAfter } from "../../src/model/core/narrator/notes.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
+import type { Fact } from "../../src/model/narrator/facts.js";
+import { notesAfter } from "../../src/model/narrator/notes.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { textsIn } from "../rendered.js";

@@ -1,6 +1,6 @@
 /** The error of a file that the reader has chosen covers the narrator's line, so it must not stay. */
 import { openFile } from "../../src/cluster/controls/scenario-file.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
 

@@ -2,7 +2,7 @@
 import type { Locator } from "@playwright/test";
 import type { Action, Simulation } from "../../pkg/raftarium.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import type { Controller } from "../../src/model/core/controller.js";
+import type { Controller } from "../../src/model/controller.js";
 
 export const ELECT_R1 = "t1 1>2 2>1 1>3 3>1";
 export const PUT_ANSWERED = `${ELECT_R1} p1 0>1 h1 1>2 2>1 1>3 3>1 1>0`;

@@ -1,8 +1,8 @@
 /** The one rule by which time waits, and the sentences that a run gets however it is played. */
 import type { Action } from "../../pkg/raftarium.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { captionsAt } from "../../src/model/core/time/captions.js";
+import { COMMANDS } from "../../src/model/commands.js";
+import { captionsAt } from "../../src/model/state/captions.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";

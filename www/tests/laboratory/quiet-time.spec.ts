@@ -2,8 +2,8 @@
 import type { Action } from "../../pkg/raftarium.js";
 import { RaftNarratorLine } from "../../src/cluster/panels/narrator-line.js";
 import { actionMarks } from "../../src/cluster/timeline/actions.js";
-import { COMMANDS, RESTART_FIGURE } from "../../src/model/core/commands.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS, RESTART_FIGURE } from "../../src/model/commands.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { type Laboratory, test } from "./model.js";

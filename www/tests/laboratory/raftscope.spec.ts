@@ -2,7 +2,7 @@
 
 import { unawareText } from "../../src/base/text/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
 

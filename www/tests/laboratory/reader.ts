@@ -1,9 +1,9 @@
 /** Watches the narrator frame by frame. It checks each fact against the run, and each sentence's time against its length. */
 import type { Simulation, TraceEvent } from "../../pkg/raftarium.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import type { Fact } from "../../src/model/core/narrator/facts.js";
-import type { Line } from "../../src/model/core/narrator/line.js";
-import { factText } from "../../src/model/core/narrator/sentences.js";
+import type { Fact } from "../../src/model/narrator/facts.js";
+import type { Line } from "../../src/model/narrator/line.js";
+import { factText } from "../../src/model/narrator/sentences.js";
 import { endOf } from "../../src/picture/scene/scene.js";
 import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect } from "../cluster.js";

@@ -1,7 +1,7 @@
 /** Helpers for the browser tests whose steps share one element. */
 import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import { expect, goTo } from "../cluster.js";
 
 /** Gives a step a run of its own, paused at a moment. By default, a leader has just committed its first entry. */

@@ -1,7 +1,7 @@
 /** The status line and the lines of events. `status-line.browser.spec.ts` has the cases that need a browser. */
 
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { FRAMES_MAX } from "../driver.js";
 import { textIn } from "../rendered.js";

@@ -1,9 +1,9 @@
 /** The narrator's usual stories: how long they are, what the picture shows meanwhile, and when they end. */
 import type { Action } from "../../pkg/raftarium.js";
 import { readingMs } from "../../src/base/text/reading.js";
-import type { Fact } from "../../src/model/core/narrator/facts.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import type { WorldSource } from "../../src/model/core/world/running-world.js";
+import type { Fact } from "../../src/model/narrator/facts.js";
+import type { WorldSource } from "../../src/model/world/running-world.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "./model.js";
 import { type Reading, read } from "./reader.js";

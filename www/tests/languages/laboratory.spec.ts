@@ -8,7 +8,7 @@ import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
-import { Trace } from "../../src/model/core/time/trace.js";
+import { Trace } from "../../src/model/world/trace.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";

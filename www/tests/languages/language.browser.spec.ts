@@ -6,7 +6,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { SYSTEMS } from "../../src/base/text/snippets.js";
 import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
-import { STAGE_MODES, TABS } from "../../src/model/core/state.js";
+import { STAGE_MODES, TABS } from "../../src/model/state/state.js";
 import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
 import { servePseudo, strayEnglish } from "../languages.js";
 import { hurry, openScreen } from "../lessons/lesson-screens.js";

@@ -5,7 +5,7 @@ import type { Goal, Lesson } from "../../pkg/raftarium.js";
 import { translated } from "../../src/base/text/say.js";
 import { endingsAt, endUsOf } from "../../src/features/guide/endings/ending.js";
 import { drawPanel, panelText } from "../../src/features/guide/endings/panel.js";
-import { goOn, inCopy, outcome } from "../../src/model/core/world/copies.js";
+import { goOn, inCopy, outcome } from "../../src/model/world/copies.js";
 import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";

@@ -12,7 +12,7 @@ import { offeredIn } from "../../src/features/guide/offered.js";
 import { feedback, turn } from "../../src/features/guide/panel/feedback.js";
 import { stepWords } from "../../src/features/guide/panel/words.js";
 import { hasForm } from "../../src/features/guide/state.js";
-import type { State } from "../../src/model/core/state.js";
+import type { State } from "../../src/model/state/state.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
 import { textIn } from "../rendered.js";

@@ -1,6 +1,6 @@
 /** The facts that a lesson's stage states in words: sessions, slow links and disks, a harm, and a broken rule. */
 import { expect, test } from "@playwright/test";
-import { latenciesAfter } from "../../src/model/core/world/latencies.js";
+import { latenciesAfter } from "../../src/model/world/latencies.js";
 import { textsIn } from "../rendered.js";
 import { type Learner, withLearner } from "./learner.js";
 import { screenOf } from "./learner-controls.js";

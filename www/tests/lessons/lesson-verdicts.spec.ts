@@ -7,7 +7,7 @@ import { randomFrom } from "../../src/features/authoring/logs/practice.js";
 import { EXAM } from "../../src/features/guide/chapters/course.js";
 import { isSameMove } from "../../src/features/guide/fairness.js";
 import { applies } from "../../src/features/guide/standing.js";
-import { goOn, inCopy } from "../../src/model/core/world/copies.js";
+import { goOn, inCopy } from "../../src/model/world/copies.js";
 import { EVERY_CASE, FIRST_SEED } from "../wide.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS, type CourseTask, TASKS } from "./lesson-files.js";

@@ -4,9 +4,9 @@ import { SLOWNESS, tryClock } from "../../src/features/guide/clock-trial/trial.j
 import { filterOf } from "../../src/features/guide/stage/filter.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { withSubjects } from "../../src/features/guide/stage/subjects.js";
-import { goOn, inCopy } from "../../src/model/core/world/copies.js";
-import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { sceneOf } from "../../src/model/describe/simulated.js";
+import { goOn, inCopy } from "../../src/model/world/copies.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
 import type { Look } from "../../src/picture/paint/look.js";
 import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect, test } from "../cluster.js";

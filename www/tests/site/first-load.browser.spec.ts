@@ -1,7 +1,7 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import {
   afterTimers,
   call,

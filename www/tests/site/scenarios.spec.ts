@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import labels from "../../../src/text/en/scenario-labels.json" with { type: "json" };
 import { BY_HAND, type Chapter, chaptersOf, SUCCESSORS } from "../../src/base/text/scenarios.js";
 import { openFile } from "../../src/cluster/controls/scenario-file.js";
-import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import { expect } from "../cluster.js";
 import { Laboratory } from "../laboratory/model.js";
 import { test } from "./downloaded.js";

@@ -1,7 +1,7 @@
 /** The run of a teacher's link says what it contains, and its reader can always watch it again. */
 import type { Action } from "../../pkg/raftarium.js";
 import { runSummary } from "../../src/base/text/run-summary.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { teach } from "./teacher.js";

@@ -8,7 +8,7 @@ import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/d
 import { badBeginning } from "../../src/features/guide/exercise/solvable.js";
 import { type Trial, tryNumbers } from "../../src/features/guide/exercise/trial.js";
 import { ruleNotes } from "../../src/features/guide/panel/flaw-note.js";
-import { goOn, inCopy, outcome } from "../../src/model/core/world/copies.js";
+import { goOn, inCopy, outcome } from "../../src/model/world/copies.js";
 import { expect, test } from "../cluster.js";
 import { type Learner, withLearner } from "../lessons/learner.js";
 import { example, LONG_NAMES, perform } from "../story/stories.js";

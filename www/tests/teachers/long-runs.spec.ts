@@ -2,7 +2,7 @@
 
 import { Simulation } from "../../pkg/raftarium.js";
 import { type Trial, tryNumbers } from "../../src/features/guide/exercise/trial.js";
-import { goOn, inCopy } from "../../src/model/core/world/copies.js";
+import { goOn, inCopy } from "../../src/model/world/copies.js";
 import { expect, test } from "../cluster.js";
 import { Driver } from "../driver.js";
 

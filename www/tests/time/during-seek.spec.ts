@@ -1,7 +1,7 @@
 /** A press during a seek acts on the seek's target, and not on the moment that the seek is passing. */
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import { COMMANDS } from "../../src/model/core/commands.js";
-import { perform } from "../../src/model/core/demonstrations.js";
+import { COMMANDS } from "../../src/model/commands.js";
+import { perform } from "../../src/model/demonstrations.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 

@@ -1,6 +1,6 @@
 /** Each mode of time meets each interruption. */
-import { COMMANDS, RESTART_FIGURE } from "../../src/model/core/commands.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { COMMANDS, RESTART_FIGURE } from "../../src/model/commands.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 

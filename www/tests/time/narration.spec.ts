@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { StoryStep } from "../../pkg/raftarium.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
-import { captionsAt, mayNarrateRecording } from "../../src/model/core/time/captions.js";
+import { captionsAt, mayNarrateRecording } from "../../src/model/state/captions.js";
 
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";

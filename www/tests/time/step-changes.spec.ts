@@ -12,7 +12,7 @@ import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { tagOf } from "../../src/base/wasm/match.js";
 import { menuVariables } from "../../src/cluster/stage/menu/variable-list.js";
 import { choose, type MenuItem, menuFor } from "../../src/cluster/stage/menu-items.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
+import { COMMANDS } from "../../src/model/commands.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
 import { randomRun } from "../element/random-run.js";

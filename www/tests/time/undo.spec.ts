@@ -1,8 +1,8 @@
 /** “Undo” takes back one press of the user, on a branch of its own. */
 import { choose, menuFor } from "../../src/cluster/stage/menu-items.js";
-import { COMMANDS } from "../../src/model/core/commands.js";
-import { perform } from "../../src/model/core/demonstrations.js";
-import { captionsAt } from "../../src/model/core/time/captions.js";
+import { COMMANDS } from "../../src/model/commands.js";
+import { perform } from "../../src/model/demonstrations.js";
+import { captionsAt } from "../../src/model/state/captions.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 

@@ -3,7 +3,7 @@
 import type { Action } from "../../pkg/raftarium.js";
 import { catchUpText } from "../../src/cluster/controls/catch-up.js";
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
-import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { read } from "../laboratory/reader.js";

@@ -8,8 +8,8 @@ import { strandedNote } from "../../src/cluster/controls/flaw.js";
 import { RaftInspector } from "../../src/cluster/panels/inspector/inspector.js";
 import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
-import { Trace } from "../../src/model/core/time/trace.js";
-import { rowText } from "../../src/model/core/time/trace-text.js";
+import { Trace } from "../../src/model/world/trace.js";
+import { rowText } from "../../src/model/world/trace-text.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 
 import { expect } from "../cluster.js";

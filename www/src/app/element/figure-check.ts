@@ -2,9 +2,9 @@
 import type { ReactiveController } from "lit";
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import { joined, worded } from "../../base/text/say.js";
-import type { Controller } from "../../model/core/controller.js";
-import { mistakesIn } from "../../model/core/world/findings.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import type { Controller } from "../../model/controller.js";
+import { mistakesIn } from "../../model/state/findings.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 import type { Mistakes } from "./mistakes.js";
 
 export class FigureCheck implements ReactiveController {

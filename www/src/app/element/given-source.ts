@@ -1,7 +1,7 @@
 /**
  * Interprets the value that the host page sets as `scenario`, `link` or `src`. The value can be a run, a
  * shipped lesson, or a lesson that the host has written. The latest value wins, and clearing its property
- * gives the default. `model/core/wanted-run.ts` has the rule for the calls that wait meanwhile.
+ * gives the default. `model/run/wanted-run.ts` has the rule for the calls that wait meanwhile.
  */
 import type { LitElement } from "lit";
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
@@ -15,9 +15,9 @@ import { ALL_CHAPTERS } from "../../features/guide/chapters/loading.js";
 import type { School } from "../../features/guide/chapters/school.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Guide } from "../../features/guide/guide.js";
-import type { Controller } from "../../model/core/controller.js";
-import type { Written } from "../../model/core/time/sharing.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import type { Controller } from "../../model/controller.js";
+import type { Written } from "../../model/time/sharing.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 import { withoutPunctuation } from "../route.js";
 import { readAddress } from "./given-file.js";
 import type { Downloads } from "./parts/downloads.js";

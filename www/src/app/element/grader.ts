@@ -1,7 +1,7 @@
 /** Gives an element its grader, whose code is downloaded when a test is first graded. */
 import { Lazy } from "../../base/loading/lazy.js";
-import type { Controller } from "../../model/core/controller.js";
-import { type Grader, linkedTestName } from "../../model/core/graded.js";
+import type { Controller } from "../../model/controller.js";
+import { type Grader, linkedTestName } from "../../model/run/graded.js";
 import { partsIn } from "./options.js";
 import type { Downloads } from "./parts/downloads.js";
 

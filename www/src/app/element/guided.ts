@@ -14,7 +14,7 @@ import { RaftGuideNetwork } from "../../features/guide/raft-guide-network.js";
 import { StepLink } from "../../features/guide/stage/step-link.js";
 import { stepParts } from "../../features/guide/stage/style.js";
 import { isFigure } from "../../features/guide/state.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { stable } from "./arrangements.js";
 
 const PARTS = {

@@ -5,8 +5,8 @@
  * it takes its usual height.
  */
 import type { LitElement } from "lit";
-import type { State } from "../../model/core/state.js";
-import type { Observer } from "../../model/core/store.js";
+import type { State } from "../../model/state/state.js";
+import type { Observer } from "../../model/state/store.js";
 
 export class HeldHeight implements Observer {
   readonly #host: LitElement;

@@ -6,11 +6,11 @@ import { misplacedField } from "../../../pkg/raftarium.js";
 import { CODES } from "../../base/languages/language-files.js";
 import { givenTranslations, matching } from "../../base/languages/translations.js";
 import { enterCore } from "../../base/wasm/load.js";
-import { posterUsIn } from "../../model/core/poster.js";
-import { SPEED_MAX, SPEED_MIN } from "../../model/core/speed.js";
-import { LAYOUTS } from "../../model/core/state.js";
-import { EVENTS_MAX } from "../../model/core/world/copies.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import { LAYOUTS } from "../../model/state/state.js";
+import { posterUsIn } from "../../model/time/poster.js";
+import { EVENTS_MAX } from "../../model/world/copies.js";
+import type { WorldSource } from "../../model/world/running-world.js";
+import { SPEED_MAX, SPEED_MIN } from "../../model/world/speed.js";
 import { CONTROLS, LABORATORY } from "./options.js";
 
 const CUT_OFF =

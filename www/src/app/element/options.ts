@@ -1,5 +1,5 @@
 /** Parses the attributes `level` and `parts`, with which a host chooses what the element shows. */
-import { LAYOUTS } from "../../model/core/state.js";
+import { LAYOUTS } from "../../model/state/state.js";
 
 /**
  * The values of the `level` attribute, from the fewest controls to the most. Each level includes

@@ -5,7 +5,7 @@ import { useLanguage } from "../../base/text/language.js";
 import { copyText } from "../../cluster/ui/clipboard.js";
 import { download } from "../../cluster/ui/files/download.js";
 import { wantsTours } from "../../cluster/ui/narrator-setting.js";
-import type { Platform } from "../../model/core/platform.js";
+import type { Platform } from "../../model/world/platform.js";
 
 export const BROWSER: Platform = {
   nowMs: () => performance.now(),

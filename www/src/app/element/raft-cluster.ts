@@ -5,7 +5,7 @@
  * <raft-cluster scenario="failover" seed="7" speed="0.1"></raft-cluster>
  * ```
  *
- * `docs/src/element.md` lists the attributes. The events are listed in `model/core/events.ts`, and the
+ * `docs/src/element.md` lists the attributes. The events are listed in `model/state/events.ts`, and the
  * colours at the top of `picture/canvas/palette.ts`. The element's children are shown without
  * JavaScript, without WebAssembly, and in print (see `still-picture.ts`).
  *
@@ -37,11 +37,11 @@ import { notLoadedText } from "../../cluster/ui/retry.js";
 import { ownSize, palette, reset, shared } from "../../cluster/ui/styles/shared.css.js";
 import { isOn } from "../../features/authoring/logs/unread.js";
 import type { GuidedController } from "../../features/guide/controller.js";
-import type { Failure, RaftClusterEventMap } from "../../model/core/events.js";
-import type { Frame } from "../../model/core/session.js";
-import { FIRST_SPEED } from "../../model/core/speed.js";
-import { FIRST_SCENARIO } from "../../model/core/state.js";
-import type { RunningWorld, WorldSource } from "../../model/core/world/running-world.js";
+import type { Frame } from "../../model/run/session.js";
+import type { Failure, RaftClusterEventMap } from "../../model/state/events.js";
+import { FIRST_SCENARIO } from "../../model/state/state.js";
+import type { RunningWorld, WorldSource } from "../../model/world/running-world.js";
+import { FIRST_SPEED } from "../../model/world/speed.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { absent, loading } from "./absent.js";
 import type { DeleteAnswer, GetAnswer, PutAnswer } from "./answers.js";

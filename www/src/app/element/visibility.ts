@@ -1,7 +1,7 @@
 /** Reports to the controller whether its element is on screen, and whether its tab is in front. */
 import type { LitElement, ReactiveController } from "lit";
 import { parentOf } from "../../cluster/ui/cluster-root.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 
 /** The delay from a change to the first look after it, by which a fade has begun. It doubles with each look. */
 const DELAY_MS_MIN = 50;

@@ -22,8 +22,8 @@ export type {
 } from "../../../pkg/raftarium.js";
 export { CoreError, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 export type { RaftStepDetail } from "../../features/authoring/story/raft-story.js";
-export type { Activity, By, CameOfIt, Did, Statement } from "../../model/core/activity.js";
-export type { Failure, RaftClusterEventMap } from "../../model/core/events.js";
+export type { Activity, By, CameOfIt, Did, Statement } from "../../model/state/activity.js";
+export type { Failure, RaftClusterEventMap } from "../../model/state/events.js";
 export type { DeleteAnswer, GetAnswer, PutAnswer } from "../element/answers.js";
 export { RaftCluster, RaftLogs, RaftStory };
 

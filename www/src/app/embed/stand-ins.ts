@@ -4,7 +4,7 @@
  */
 import words from "../../../../src/text/en/browsers.json" with { type: "json" };
 import { isTooOld } from "../../cluster/ui/browser.js";
-import type { Failure } from "../../model/core/events.js";
+import type { Failure } from "../../model/state/events.js";
 
 if (typeof customElements !== "undefined" && typeof document !== "undefined" && isTooOld()) {
   for (const tag of ["raft-cluster", "raft-logs", "raft-story"].filter(

@@ -7,11 +7,11 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { forHistory } from "../../base/loading/address.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { linkedTestName } from "../../model/core/graded.js";
-import { shownGraded } from "../../model/core/shown.js";
-import type { State } from "../../model/core/state.js";
-import { actionsIn } from "../../model/core/time/action-count.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import { linkedTestName } from "../../model/run/graded.js";
+import { shownGraded } from "../../model/run/shown.js";
+import { actionsIn } from "../../model/state/action-count.js";
+import type { State } from "../../model/state/state.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";

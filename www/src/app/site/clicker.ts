@@ -1,6 +1,6 @@
 /** Steps through the laboratory and the lessons with Page Down and Page Up, which a clicker sends. */
 import { EXAM } from "../../features/guide/chapters/course.js";
-import { COMMANDS } from "../../model/core/commands.js";
+import { COMMANDS } from "../../model/commands.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 
 /** A part that reaches less far beyond the window hides only its margin. */

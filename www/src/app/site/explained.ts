@@ -1,6 +1,6 @@
 /** Keeps the list “Explained so far” across a reload. The address restores the run, but not what the narrator has said. */
 import { acrossReload } from "../../cluster/ui/across-reload.js";
-import { type Told, withTold } from "../../model/core/narrator/told.js";
+import { type Told, withTold } from "../../model/narrator/told.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { VERSION } from "../element/version.js";
 

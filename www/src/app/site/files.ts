@@ -11,7 +11,7 @@ import { readFiles } from "../../features/course/files.js";
 import { RaftCourse } from "../../features/course/raft-course.js";
 import { RaftScore } from "../../features/course/raft-score.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { lossyText } from "../../model/core/file-text.js";
+import { lossyText } from "../../model/input/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Section, sectionOf } from "../route.js";
 import { withLessons } from "./lessons.js";

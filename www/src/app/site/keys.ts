@@ -6,7 +6,7 @@
 
 import { FIELDS } from "../../cluster/ui/host-keys.js";
 import { hasModifier, PANELS_KEY, shortcutKey, switchFocus } from "../../cluster/ui/keys.js";
-import { COMMANDS, commandOf } from "../../model/core/commands.js";
+import { COMMANDS, commandOf } from "../../model/commands.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { hidesCluster } from "../route.js";
 import { stepByClicker } from "./clicker.js";

@@ -13,11 +13,11 @@
  * does leaving an author's lesson or an exercise. The other sections only hide the element, and change no state.
  */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { shownGraded } from "../../model/core/shown.js";
-import { FIRST_SCENARIO } from "../../model/core/state.js";
-import { isChangedBefore, narrationSeed } from "../../model/core/time/captions.js";
-import type { SharedRun } from "../../model/core/time/shared-run.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import { shownGraded } from "../../model/run/shown.js";
+import { isChangedBefore, narrationSeed } from "../../model/state/captions.js";
+import type { SharedRun } from "../../model/state/shared-run.js";
+import { FIRST_SCENARIO } from "../../model/state/state.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import type { Section } from "../route.js";

@@ -23,7 +23,7 @@ import {
 import { ALL_CHAPTERS } from "../../features/guide/chapters/loading.js";
 import { fragmentOf, isExercise } from "../../features/guide/exercise/exercise.js";
 import type { RaftOwn } from "../../features/own/raft-own.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { LABORATORY } from "../element/options.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { FIRST_LESSON, markSection, type Section } from "../route.js";

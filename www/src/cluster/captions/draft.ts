@@ -3,7 +3,7 @@
  * has those actions, and is set aside otherwise, so it also returns if the author takes a change back.
  */
 import type { Intervention, Recording } from "../../../pkg/raftarium.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import type { Given } from "./given.js";
 import { type Caption, END, suggestedCaptions } from "./moments.js";
 

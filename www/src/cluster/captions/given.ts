@@ -8,13 +8,13 @@ import {
 import { translated } from "../../base/text/say.js";
 import type { WrittenLesson } from "../../base/text/snippets.js";
 import { enterCore, openLink } from "../../base/wasm/load.js";
-import { flightIn, timeoutsUs } from "../../model/core/narrator/facts.js";
-import { LAST_CAPTION_US } from "../../model/core/narrator/plot.js";
-import type { State } from "../../model/core/state.js";
-import { mayNarrateRecording, narrationSeed } from "../../model/core/time/captions.js";
-import { goOn, inCopy } from "../../model/core/world/copies.js";
-import { captionTimes } from "../../model/core/world/end-of-plot.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { flightIn, timeoutsUs } from "../../model/narrator/facts.js";
+import { LAST_CAPTION_US } from "../../model/narrator/plot.js";
+import { mayNarrateRecording, narrationSeed } from "../../model/state/captions.js";
+import type { State } from "../../model/state/state.js";
+import { goOn, inCopy } from "../../model/world/copies.js";
+import { captionTimes } from "../../model/world/end-of-plot.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { type GivenStep, USUAL_PANES } from "./moments.js";
 
 export interface Given {

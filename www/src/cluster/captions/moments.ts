@@ -5,10 +5,10 @@ import { replicaName } from "../../base/text/names.js";
 import { interventionText } from "../../base/text/presses.js";
 import { visibleActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
-import { moveText } from "../../model/core/narrator/moves.js";
-import { CONSEQUENCES_US, changesAfter } from "../../model/core/world/consequences.js";
-import { goOn, inCopy, playedTo } from "../../model/core/world/copies.js";
-import { RunningWorld } from "../../model/core/world/running-world.js";
+import { moveText } from "../../model/narrator/moves.js";
+import { CONSEQUENCES_US, changesAfter } from "../../model/world/consequences.js";
+import { goOn, inCopy, playedTo } from "../../model/world/copies.js";
+import { RunningWorld } from "../../model/world/running-world.js";
 
 /** A lesson lasts at least this long after the last action. */
 const AFTERMATH_US = 1_000_000;

@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import { shortAddress } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
 import { type Attributes, type Frame, renamed, type System } from "../../base/text/snippets.js";
-import { FIRST_SCENARIO } from "../../model/core/state.js";
+import { FIRST_SCENARIO } from "../../model/state/state.js";
 import { readScript } from "./script.js";
 
 export interface Pasted {

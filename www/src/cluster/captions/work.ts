@@ -1,8 +1,8 @@
 /** An author's work in the dialog “Embed”. It outlives the dialog, which a change of the element's width replaces. */
 import type { Intervention } from "../../../pkg/raftarium.js";
-import type { Controller } from "../../model/core/controller.js";
-import { FIRST_SCENARIO, type StageMode } from "../../model/core/state.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { Controller } from "../../model/controller.js";
+import { FIRST_SCENARIO, type StageMode } from "../../model/state/state.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { Draft } from "./draft.js";
 import { givenByLesson, givenByScenario, lessonIn } from "./given.js";
 import type { Pasted } from "./pasted.js";

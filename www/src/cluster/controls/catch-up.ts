@@ -3,7 +3,7 @@ import { html } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
-import type { State } from "../../model/core/state.js";
+import type { State } from "../../model/state/state.js";
 
 /** Describes the leader's fetch, because that explains its victory, or else the latest fetch. */
 export function catchUpText({ shown: { run, frame } }: State): string | undefined {

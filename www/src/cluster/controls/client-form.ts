@@ -19,8 +19,8 @@ import {
 import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Choices } from "../../model/core/requests.js";
-import type { State } from "../../model/core/state.js";
+import type { Choices } from "../../model/input/requests.js";
+import type { State } from "../../model/state/state.js";
 import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
 import { focusPath, restoreFocus } from "../ui/focus.js";

@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/score.json" with { type: "json" };
 import type { ClientMessage, GradedRun, MessageDetail } from "../../../pkg/raftarium.js";
 import { say } from "../../base/text/say.js";
 import { payloadOf } from "../../base/wasm/match.js";
-import { countBefore } from "../../model/core/time/sorted.js";
+import { countBefore } from "../../model/world/sorted.js";
 
 export const courseJsonStyle = css`
   .json {

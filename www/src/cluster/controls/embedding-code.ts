@@ -1,7 +1,7 @@
 /** The content of the dialog “Embed”, which also opens the files that hold a figure. It is downloaded on first use. */
 import type { InputKind } from "../../../pkg/raftarium.js";
 import { Lazy } from "../../base/loading/lazy.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { defineParts } from "../ui/define.js";
 import { loadFor } from "./later-code.js";
 

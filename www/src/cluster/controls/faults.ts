@@ -9,8 +9,8 @@ import type { Action, View } from "../../../pkg/raftarium.js";
 import { replicaActions } from "../../base/text/action-menus.js";
 import { replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import { COMMANDS } from "../../model/core/commands.js";
-import { showsReplay } from "../../model/core/shown.js";
+import { COMMANDS } from "../../model/commands.js";
+import { showsReplay } from "../../model/run/shown.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 

@@ -9,7 +9,7 @@ import { bugsAmong, flawsText, ruleDescription, ruleText } from "../../base/text
 import { replicaName, replicaNames, sentence } from "../../base/text/names.js";
 import { joined, say, worded } from "../../base/text/say.js";
 import { furtherBugs } from "../../base/wasm/rules.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { catchUpNote } from "./catch-up.js";

@@ -5,8 +5,8 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/help.json" with { type: "json" };
 import how from "../../../../src/text/en/how.json" with { type: "json" };
-import { COMMANDS, keyName, MOVES } from "../../model/core/commands.js";
-import { type DemonstrationName, perform } from "../../model/core/demonstrations.js";
+import { COMMANDS, keyName, MOVES } from "../../model/commands.js";
+import { type DemonstrationName, perform } from "../../model/demonstrations.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { itemAfter, PANELS_KEY } from "../ui/keys.js";

@@ -1,6 +1,6 @@
 /** Downloads code that a cluster needs after it has started. */
 import type { Lazy } from "../../base/loading/lazy.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { notLoadedText } from "../ui/retry.js";
 
 /** Resolves once the code has arrived. After a failure, the cluster shows the reason and a button until a retry succeeds. */

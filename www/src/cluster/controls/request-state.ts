@@ -25,13 +25,13 @@ import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { copiesOf } from "../../model/core/narrator/hops.js";
-import { isGenerated } from "../../model/core/narrator/line.js";
-import { copiesText, weakest } from "../../model/core/narrator/sentences.js";
-import type { Frame } from "../../model/core/session.js";
-import type { State } from "../../model/core/state.js";
-import { lastAsked } from "../../model/core/world/details.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { copiesOf } from "../../model/narrator/hops.js";
+import { isGenerated } from "../../model/narrator/line.js";
+import { copiesText, weakest } from "../../model/narrator/sentences.js";
+import type { Frame } from "../../model/run/session.js";
+import type { State } from "../../model/state/state.js";
+import { lastAsked } from "../../model/world/details.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
 
 export interface RequestState {

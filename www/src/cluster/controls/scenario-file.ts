@@ -4,8 +4,8 @@ import { Lazy } from "../../base/loading/lazy.js";
 import { say, worded } from "../../base/text/say.js";
 import { inputKind, loadCore } from "../../base/wasm/load.js";
 import { STORIES_MODULE } from "../../base/wasm/modules.js";
-import type { Controller } from "../../model/core/controller.js";
-import { fileText, NotTextError } from "../../model/core/file-text.js";
+import type { Controller } from "../../model/controller.js";
+import { fileText, NotTextError } from "../../model/input/file-text.js";
 import { holdsEmbedding, openEmbedding } from "./embedding-code.js";
 import { loadFor } from "./later-code.js";
 

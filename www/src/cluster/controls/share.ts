@@ -3,8 +3,8 @@
  */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
-import { COMMANDS } from "../../model/core/commands.js";
-import type { Controller } from "../../model/core/controller.js";
+import { COMMANDS } from "../../model/commands.js";
+import type { Controller } from "../../model/controller.js";
 import { commandLine, menu } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";

@@ -2,7 +2,7 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
-import type { State } from "../../model/core/state.js";
+import type { State } from "../../model/state/state.js";
 import { scrollable } from "../ui/scrollable.js";
 
 /**

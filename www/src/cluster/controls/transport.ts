@@ -2,7 +2,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
-import { COMMANDS, type Command, RESTART_FIGURE } from "../../model/core/commands.js";
+import { COMMANDS, type Command, RESTART_FIGURE } from "../../model/commands.js";
 import { commandButton } from "../ui/command-button.js";
 import { pauseIcon, playIcon, restartIcon, stepBackIcon, stepIcon, undoIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";

@@ -3,7 +3,7 @@ import { css, html } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import menus from "../../../../src/text/en/menus.json" with { type: "json" };
 import { say, translated } from "../../base/text/say.js";
-import type { State } from "../../model/core/state.js";
+import type { State } from "../../model/state/state.js";
 import { focusWhenDefined } from "../ui/define.js";
 import { downIcon } from "../ui/icons.js";
 import { isMenuOpen, menu } from "../ui/menu.js";

@@ -8,7 +8,7 @@ import { ruleDescription } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
 import { BY_HAND, chaptersOf, type Section } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
-import { COMMANDS } from "../../model/core/commands.js";
+import { COMMANDS } from "../../model/commands.js";
 import { openFile } from "../controls/scenario-file.js";
 import { downIcon } from "../ui/icons.js";
 import { closeMenuAround, commandLine, menuLine, pagesOf } from "../ui/menu.js";

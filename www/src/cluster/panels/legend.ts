@@ -4,7 +4,7 @@
 import { css, html } from "lit";
 import words from "../../../../src/text/en/legend.json" with { type: "json" };
 import { messageMeaning } from "../../base/text/messages.js";
-import type { State } from "../../model/core/state.js";
+import type { State } from "../../model/state/state.js";
 import { shrinkCanvas } from "../../picture/canvas/pixels.js";
 import {
   drawLegendShape,

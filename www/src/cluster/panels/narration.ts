@@ -8,11 +8,11 @@ import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/
 import { keepPairs, seconds } from "../../base/text/names.js";
 import { interventionText, mainActions } from "../../base/text/presses.js";
 import { say, translated } from "../../base/text/say.js";
-import { COMMANDS } from "../../model/core/commands.js";
-import { factText } from "../../model/core/narrator/sentences.js";
-import type { State } from "../../model/core/state.js";
-import { isChangedBefore, narrationNow, narrationSeed } from "../../model/core/time/captions.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { COMMANDS } from "../../model/commands.js";
+import { factText } from "../../model/narrator/sentences.js";
+import { isChangedBefore, narrationNow, narrationSeed } from "../../model/state/captions.js";
+import type { State } from "../../model/state/state.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { momentStyle } from "../ui/styles/moments.css.js";

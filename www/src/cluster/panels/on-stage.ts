@@ -2,9 +2,9 @@
 import type { ReplicaView } from "../../../pkg/raftarium.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { isJoint } from "../../base/wasm/membership.js";
-import type { Line } from "../../model/core/narrator/line.js";
-import type { Frame } from "../../model/core/session.js";
-import { flashKind } from "../../model/core/time/flash-kinds.js";
+import type { Line } from "../../model/narrator/line.js";
+import type { Frame } from "../../model/run/session.js";
+import { flashKind } from "../../model/world/flash-kinds.js";
 import type { LegendKind, OtherKind } from "../../picture/paint/marks/legend-shapes.js";
 
 /**

@@ -2,8 +2,8 @@
 import { css, html, nothing } from "lit";
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
-import { COMMANDS } from "../../model/core/commands.js";
-import type { State, Tab } from "../../model/core/state.js";
+import { COMMANDS } from "../../model/commands.js";
+import type { State, Tab } from "../../model/state/state.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";

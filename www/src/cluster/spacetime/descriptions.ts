@@ -7,9 +7,9 @@ import words from "../../../../src/text/en/spacetime.json" with { type: "json" }
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
 import { count, seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import type { Trace } from "../../model/core/time/trace.js";
-import { rowText } from "../../model/core/time/trace-text.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
+import type { Trace } from "../../model/world/trace.js";
+import { rowText } from "../../model/world/trace-text.js";
 
 /**
  * The maximum length of an event's list of effects, and of its chain of causes. The chain counts

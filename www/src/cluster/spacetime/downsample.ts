@@ -4,8 +4,8 @@
  * messages is drawn as quickly as a span with a few thousand.
  */
 import { HappeningField, HappeningKind, type MessageKind } from "../../../pkg/raftarium.js";
-import { countBefore, sampleStep } from "../../model/core/time/sorted.js";
-import type { Trace } from "../../model/core/time/trace.js";
+import { countBefore, sampleStep } from "../../model/world/sorted.js";
+import type { Trace } from "../../model/world/trace.js";
 
 /**
  * The number of events in a tile (a narrow, cached strip of the diagram) above which only a sample

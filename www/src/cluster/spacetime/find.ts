@@ -1,6 +1,6 @@
 /** Finds the event under the pointer, or the event next to another event. */
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
-import { OUTSIDE, type Trace } from "../../model/core/time/trace.js";
+import { OUTSIDE, type Trace } from "../../model/world/trace.js";
 import type { Axis } from "../../picture/canvas/axis.js";
 import { gapToLine, nearest } from "../../picture/canvas/hit.js";
 import { type Lanes, lineOf, spotOf } from "./layout.js";

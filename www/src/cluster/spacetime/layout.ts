@@ -3,7 +3,7 @@
  * left to right.
  */
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
-import { OUTSIDE, type Trace } from "../../model/core/time/trace.js";
+import { OUTSIDE, type Trace } from "../../model/world/trace.js";
 import type { Axis } from "../../picture/canvas/axis.js";
 
 /**

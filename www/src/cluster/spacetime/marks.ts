@@ -3,7 +3,7 @@
  * shape.
  */
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
-import { OUTSIDE } from "../../model/core/time/trace.js";
+import { OUTSIDE } from "../../model/world/trace.js";
 import type { Brush } from "../../picture/canvas/brush.js";
 import { termPaint } from "../../picture/canvas/palette.js";
 import { CROSS, STAR } from "../../picture/paint/marks/shapes.js";

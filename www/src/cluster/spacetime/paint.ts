@@ -12,7 +12,7 @@ import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
 import { clientName, replicaName, sentenceCase } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { kindsByNumber } from "../../base/wasm/in-flight.js";
-import type { Stretch, Trace } from "../../model/core/time/trace.js";
+import type { Stretch, Trace } from "../../model/world/trace.js";
 import type { Axis } from "../../picture/canvas/axis.js";
 import type { CanvasBrush } from "../../picture/canvas/canvas-brush.js";
 import { bandPaint, termPaint } from "../../picture/canvas/palette.js";

@@ -1,8 +1,8 @@
 /** A feature that accompanies the stage with a text decides through a director what the stage shows. */
 
 import type { StepSubject, View } from "../../../pkg/raftarium.js";
-import type { State } from "../../model/core/state.js";
 import type { DescribeFrame } from "../../model/describe/frame-picture.js";
+import type { State } from "../../model/state/state.js";
 import type { Drawing } from "../../picture/paint/drawing.js";
 import type { Rect } from "../../picture/paint/layout.js";
 import type { Look } from "../../picture/paint/look.js";

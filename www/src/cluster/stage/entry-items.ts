@@ -4,7 +4,7 @@ import type { View } from "../../../pkg/raftarium.js";
 import { labelled, replicaNames } from "../../base/text/names.js";
 import { notationText } from "../../base/text/notation.js";
 import { say } from "../../base/text/say.js";
-import type { DetailCache } from "../../model/core/world/detail-cache.js";
+import type { DetailCache } from "../../model/world/detail-cache.js";
 import type { LogGrid } from "../../picture/paint/logs/grid.js";
 import type { SharedRow } from "../../picture/paint/logs/rows.js";
 import type { Scene } from "../../picture/scene/scene.js";

@@ -2,7 +2,7 @@
  * Scrolls the logs on the stage by mouse, touch or wheel. The user can drag the logs themselves, or
  * their map (the one-line overview below them).
  */
-import type { LogScroller } from "../../model/core/log-window.js";
+import type { LogScroller } from "../../model/input/log-window.js";
 import { hasMovedSideways } from "../../picture/canvas/gestures.js";
 import type { Stage } from "../../picture/paint/stage.js";
 

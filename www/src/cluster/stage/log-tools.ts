@@ -1,8 +1,8 @@
 /** The buttons that move the logs on the stage, beside their map. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
-import { COMMANDS, type Command } from "../../model/core/commands.js";
-import type { Controller } from "../../model/core/controller.js";
+import { COMMANDS, type Command } from "../../model/commands.js";
+import type { Controller } from "../../model/controller.js";
 import type { Stage } from "../../picture/paint/stage.js";
 import { commandButton } from "../ui/command-button.js";
 import { pinIcon, rowsIcon, zoomInIcon, zoomOutIcon } from "../ui/icons.js";

@@ -15,10 +15,10 @@ import { clientName, replicaName, sentence, stateName } from "../../base/text/na
 import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import { COMMANDS, type Command } from "../../model/core/commands.js";
-import type { Controller } from "../../model/core/controller.js";
-import type { Frame } from "../../model/core/session.js";
-import type { State } from "../../model/core/state.js";
+import { COMMANDS, type Command } from "../../model/commands.js";
+import type { Controller } from "../../model/controller.js";
+import type { Frame } from "../../model/run/session.js";
+import type { State } from "../../model/state/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
 
 /** One line of a menu: an action on the world, or a command. */

@@ -2,7 +2,7 @@
 
 import { replicaName } from "../../base/text/names.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 import type { Scene } from "../../picture/scene/scene.js";
 
 /** The number of replicas of each shipped scenario, inserted by the build. */

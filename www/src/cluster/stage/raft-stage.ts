@@ -5,11 +5,11 @@ import stageWords from "../../../../src/text/en/stage.json" with { type: "json" 
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
-import { spokenKeys } from "../../model/core/commands.js";
-import type { State } from "../../model/core/state.js";
+import { spokenKeys } from "../../model/commands.js";
 import { harmAt } from "../../model/describe/frame-picture.js";
 import { pictureFor } from "../../model/describe/narrator-picture.js";
 import { Overwrites } from "../../model/describe/overwrites.js";
+import type { State } from "../../model/state/state.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { Stage } from "../../picture/paint/stage.js";

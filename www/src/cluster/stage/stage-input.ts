@@ -1,6 +1,6 @@
 /** Turns the stage's mouse, touch and keyboard events into hovering, selections and commands. */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import { commandOf } from "../../model/core/commands.js";
+import { commandOf } from "../../model/commands.js";
 import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Stage } from "../../picture/paint/stage.js";
 import { type Subject, sameSubject } from "../../picture/scene/subject.js";

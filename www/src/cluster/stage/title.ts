@@ -2,8 +2,8 @@
 import words from "../../../../src/text/en/tour.json" with { type: "json" };
 import { joined, translated } from "../../base/text/say.js";
 import { CORE, shippedTitles } from "../../base/wasm/load.js";
-import type { State } from "../../model/core/state.js";
-import { mayNarrateRecording } from "../../model/core/time/captions.js";
+import { mayNarrateRecording } from "../../model/state/captions.js";
+import type { State } from "../../model/state/state.js";
 
 /** Returns the title of the lesson or the scenario, or an empty text. */
 export function titleOf(state: State): string {

@@ -1,7 +1,7 @@
 /** Lists the actions that the timeline marks besides the core's own marks. */
 import type { Action, Notice } from "../../../pkg/raftarium.js";
 import { isMilestone } from "../../base/text/events/notices.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 
 /** Returns the scheduled and recorded actions after `knownUs`, and all requests, which the core never marks. */
 export function actionMarks(run: RunningWorld, knownUs: number): Notice[] {

@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/timeline.json" with { type: "json" };
 import { differsText } from "../../base/text/branches.js";
 import { sentence } from "../../base/text/names.js";
-import { COMMANDS } from "../../model/core/commands.js";
+import { COMMANDS } from "../../model/commands.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";

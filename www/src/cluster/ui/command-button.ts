@@ -4,8 +4,8 @@
  */
 import { html, nothing } from "lit";
 import { remarked, sentenceCase } from "../../base/text/names.js";
-import { type Command, keyName } from "../../model/core/commands.js";
-import type { Controller } from "../../model/core/controller.js";
+import { type Command, keyName } from "../../model/commands.js";
+import type { Controller } from "../../model/controller.js";
 
 export interface ButtonLook {
   /** The button's icon. */

@@ -1,6 +1,6 @@
 /** The options of the code for embedding. */
 import type { System } from "../../base/text/snippets.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 
 interface Choices {
   system: System;

@@ -3,8 +3,8 @@
  * browser closes it at Escape and at a click elsewhere.
  */
 import { html, type LitElement, nothing } from "lit";
-import { type Command, keyName } from "../../model/core/commands.js";
-import type { Controller } from "../../model/core/controller.js";
+import { type Command, keyName } from "../../model/commands.js";
+import type { Controller } from "../../model/controller.js";
 import { clusterRoot } from "./cluster-root.js";
 import { downIcon } from "./icons.js";
 import { itemAfter } from "./keys.js";

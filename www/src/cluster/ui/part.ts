@@ -1,8 +1,8 @@
 /** The base class of the element's parts. A part receives the controller, and renders its state. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from "lit";
-import type { Controller } from "../../model/core/controller.js";
-import type { State } from "../../model/core/state.js";
-import type { Observer } from "../../model/core/store.js";
+import type { Controller } from "../../model/controller.js";
+import type { State } from "../../model/state/state.js";
+import type { Observer } from "../../model/state/store.js";
 import { onContextRestored } from "../../picture/canvas/repaint.js";
 
 export abstract class Part extends LitElement implements Observer {

@@ -1,6 +1,6 @@
 /** Reads the networks course's test files for the table. */
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import { fileText, NotTextError } from "../../model/core/file-text.js";
+import { fileText, NotTextError } from "../../model/input/file-text.js";
 import type { CourseInput } from "./protocol.js";
 
 /**

@@ -1,6 +1,6 @@
 /** Reads the score of the shown moment from a graded run, whose totals the core has computed. */
 import type { Branches, GradedRun, Moment, SeekRequest, Totals } from "../../../pkg/raftarium.js";
-import { countBefore } from "../../model/core/time/sorted.js";
+import { countBefore } from "../../model/world/sorted.js";
 
 /** True once the test's last event has occurred, so that nothing can change its score. */
 export function isOver({ end }: GradedRun, now: Moment): boolean {

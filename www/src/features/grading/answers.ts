@@ -3,7 +3,7 @@
 import type { ExerciseIdentity, GradingOptions } from "../../../pkg/grader.js";
 import { errorText } from "../../base/wasm/errors.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText, lossyText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/input/file-text.js";
 
 export interface Answers extends ExerciseIdentity {
   /** The owners of each submission. A submission that names itself gets a row of its own. */

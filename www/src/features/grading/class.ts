@@ -5,7 +5,7 @@
 import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import { say } from "../../base/text/say.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText, lossyText, NotTextError } from "../../model/core/file-text.js";
+import { fileText, lossyText, NotTextError } from "../../model/input/file-text.js";
 import { questionsAsked, type Theme } from "../guide/chapters/outline.js";
 import { type Answers, type Saved, savedAt, savedIn } from "../guide/chapters/progress.js";
 

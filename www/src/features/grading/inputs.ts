@@ -5,7 +5,7 @@ import { readLesson } from "../../../pkg/raftarium.js";
 import { counted, say } from "../../base/text/say.js";
 import { enterCore, loadCore } from "../../base/wasm/load.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { fileText, lossyText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/input/file-text.js";
 import { GRADER } from "./grader.js";
 
 /** An exercise that can be graded. */

@@ -1,4 +1,4 @@
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { Guide } from "./guide.js";
 
 /** The controller of an element, with its guide. */

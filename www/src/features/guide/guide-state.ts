@@ -4,9 +4,9 @@
  */
 import type * as core from "../../../pkg/raftarium.js";
 import type { Wording } from "../../base/text/language.js";
-import type { WorldSource } from "../../model/core/world/running-world.js";
+import type { WorldSource } from "../../model/world/running-world.js";
 
-declare module "../../model/core/state.js" {
+declare module "../../model/state/state.js" {
   interface State {
     /** The guide's state, or `undefined` if the guide has not been requested. */
     readonly guide?: GuideState | undefined;

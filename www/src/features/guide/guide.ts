@@ -8,12 +8,12 @@ import assigned from "../../../../src/text/en/exercise.json" with { type: "json"
 import type { FigureFinding } from "../../../pkg/raftarium.js";
 import { worded } from "../../base/text/say.js";
 import { slowTimersText, withRemedy } from "../../base/text/situation.js";
-import type { Did } from "../../model/core/activity.js";
-import type { Controller } from "../../model/core/controller.js";
-import type { GuideListener } from "../../model/core/modules.js";
-import type { Frame } from "../../model/core/session.js";
-import { mistakesIn } from "../../model/core/world/findings.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { Controller } from "../../model/controller.js";
+import type { Frame } from "../../model/run/session.js";
+import type { Did } from "../../model/state/activity.js";
+import { mistakesIn } from "../../model/state/findings.js";
+import type { GuideListener } from "../../model/time/modules.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { Attempt } from "./attempt.js";
 import { EXAM } from "./chapters/course.js";
 import { School } from "./chapters/school.js";

@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import { readLesson, rulings } from "../../../pkg/raftarium.js";
 import { plain } from "../../base/wasm/load.js";
-import type { RunningWorld, WorldSource } from "../../model/core/world/running-world.js";
+import type { RunningWorld, WorldSource } from "../../model/world/running-world.js";
 import { withRuling } from "./decide/question.js";
 import type { Script } from "./guide-state.js";
 

@@ -3,7 +3,7 @@ import { type Action, isCalled } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { MenuItem } from "../../cluster/stage/menu-items.js";
-import type { RequestAction } from "../../model/core/requests.js";
+import type { RequestAction } from "../../model/input/requests.js";
 import type { Step, Task } from "./guide-state.js";
 
 /** The actions of a step without a task. A task lists its own. */

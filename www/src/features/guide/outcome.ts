@@ -7,7 +7,7 @@ import { duration, replicaName } from "../../base/text/names.js";
 import { spaced } from "../../base/text/notation.js";
 import { joined, say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { endingIn } from "../../model/core/world/details.js";
+import { endingIn } from "../../model/world/details.js";
 
 const words = guide.outcomes;
 const NOTICES = 200;

@@ -1,8 +1,8 @@
 /** Looks ahead through a stretch that is about to play, so that its words and its stamp can wait for the picture. */
 import type { View } from "../../../pkg/raftarium.js";
-import type { Controller } from "../../model/core/controller.js";
-import { goOn } from "../../model/core/world/copies.js";
+import type { Controller } from "../../model/controller.js";
 import { harmIn } from "../../model/describe/find-harm.js";
+import { goOn } from "../../model/world/copies.js";
 import { SLOT_US, Traffic } from "./pace.js";
 
 /** Returns the kind of harm that the stage will show at `endUs`, if any. */

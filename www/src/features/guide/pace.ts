@@ -5,7 +5,7 @@
 import { MessageField } from "../../../pkg/raftarium.js";
 import { kindsByNumber } from "../../base/wasm/in-flight.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { FLIGHT_MS, USUAL_LATENCY_US } from "../../model/core/speed.js";
+import { FLIGHT_MS, USUAL_LATENCY_US } from "../../model/world/speed.js";
 
 /** The length of the slots into which the look-ahead divides virtual time. */
 export const SLOT_US = 1000;

@@ -3,10 +3,10 @@
  * each step.
  */
 import type { StoryMoment } from "../../../pkg/raftarium.js";
-import type { Controller } from "../../model/core/controller.js";
-import type { Stretch } from "../../model/core/pace.js";
-import { goOn } from "../../model/core/world/copies.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { Controller } from "../../model/controller.js";
+import type { Stretch } from "../../model/run/pace.js";
+import { goOn } from "../../model/world/copies.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { freeSpeed, type PlannedStretch, SLOT_US, Traffic } from "./pace.js";
 
 /** The factor by which each pace setting multiplies the wall time that playback takes. */

@@ -7,7 +7,7 @@ import { MOVE_US } from "../../base/wasm/move.js";
 import { RaftNetwork } from "../../cluster/panels/network/raft-network.js";
 import { clusterRoot } from "../../cluster/ui/cluster-root.js";
 import { scrollable } from "../../cluster/ui/scrollable.js";
-import { moveText } from "../../model/core/narrator/moves.js";
+import { moveText } from "../../model/narrator/moves.js";
 import type { GuidedController } from "./controller.js";
 import { asksQuestion, hasForm } from "./state.js";
 

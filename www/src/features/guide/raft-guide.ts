@@ -6,7 +6,7 @@ import harm from "../../../../src/text/en/harm.json" with { type: "json" };
 import { catchUpNote } from "../../cluster/controls/catch-up.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
-import type { State } from "../../model/core/state.js";
+import type { State } from "../../model/state/state.js";
 import type { GuidedController } from "./controller.js";
 import { factsStyles } from "./decide/facts.js";
 import { type WayDown, wayDown } from "./endings/way-down.js";

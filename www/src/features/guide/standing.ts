@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { Action, AttemptSoFar, Goal, GoalView } from "../../../pkg/raftarium.js";
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
 import { joined } from "../../base/text/say.js";
-import { outcome } from "../../model/core/world/copies.js";
+import { outcome } from "../../model/world/copies.js";
 import type { DeadEnd } from "./chapters/course.js";
 import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
 import type { GuideState, Task } from "./guide-state.js";

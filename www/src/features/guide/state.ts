@@ -1,7 +1,7 @@
 /** Reads and changes the state of the guide, whose types are in `features/guide/guide-state.ts`. */
 
 import { translated } from "../../base/text/say.js";
-import type { Store } from "../../model/core/store.js";
+import type { Store } from "../../model/state/store.js";
 import { isSameMove } from "./fairness.js";
 import type { Choice, GuideState, Question } from "./guide-state.js";
 

@@ -6,7 +6,7 @@
 import { css, html } from "lit";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import { styled } from "../../cluster/ui/styled.js";
-import type { Controller } from "../../model/core/controller.js";
+import type { Controller } from "../../model/controller.js";
 import { termColour } from "../../picture/canvas/palette.js";
 import { hasName, type Name } from "../../picture/scene/subject.js";
 import { EXAM } from "./chapters/course.js";

@@ -10,7 +10,7 @@ import { isAbort } from "../../base/jobs/job-worker.js";
 import { say } from "../../base/text/say.js";
 import { errorText } from "../../base/wasm/errors.js";
 import type { Part } from "../../cluster/ui/part.js";
-import type { RunningWorld } from "../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { labWorker } from "./lab-worker.js";
 import type { Answers, Series } from "./watch/reports.js";
 

@@ -8,8 +8,8 @@ import { definePart } from "../../cluster/ui/define.js";
 import { Part } from "../../cluster/ui/part.js";
 import { notLoadedText, retryButton } from "../../cluster/ui/retry.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
-import type { Controller } from "../../model/core/controller.js";
-import type { Instrument } from "../../model/core/state.js";
+import type { Controller } from "../../model/controller.js";
+import type { Instrument } from "../../model/state/state.js";
 import { PARTS, type PartName } from "./parts.js";
 
 /** The two halves of the tab “Properties”. Each is a long list, so one is shown at a time. */

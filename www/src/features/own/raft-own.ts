@@ -16,7 +16,7 @@ import { areOfOneTest, BYTES_MAX, FILES_MAX } from "../../cluster/ui/files/dropp
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { focusRegion } from "../../cluster/ui/focus.js";
 import { palette, shared } from "../../cluster/ui/styles/shared.css.js";
-import { fileText, lossyText } from "../../model/core/file-text.js";
+import { fileText, lossyText } from "../../model/input/file-text.js";
 import { RaftReport } from "../report/raft-report.js";
 import { type Run, runIn } from "../report/run.js";
 import { initialField, withInitial } from "./initial.js";

@@ -9,8 +9,8 @@ import { PERSON } from "../../base/wasm/person.js";
 import { percentOf } from "../../base/wasm/ratio.js";
 import { isSameLink } from "../../picture/paint/world/tracks.js";
 import type { Message } from "../../picture/scene/scene.js";
-import type { MessageInFlight } from "../core/narrator/facts.js";
-import type { RunningWorld } from "../core/world/running-world.js";
+import type { MessageInFlight } from "../narrator/facts.js";
+import type { RunningWorld } from "../world/running-world.js";
 
 const REFUSALS: readonly MessageKind[] = ["vote_denied", "pre_vote_denied", "append_rejected"];
 

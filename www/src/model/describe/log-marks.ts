@@ -3,7 +3,7 @@
 import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { areLinked } from "../../base/wasm/reach.js";
 import { hasBug } from "../../base/wasm/rules.js";
-import type { DetailCache } from "../core/world/detail-cache.js";
+import type { DetailCache } from "../world/detail-cache.js";
 
 /** Returns the applied entries of a short log that repeat an earlier request, and so had no effect (§8). */
 export function skippedIn(view: View, replica: ReplicaView, details: DetailCache): number[] {

@@ -6,8 +6,8 @@ import { say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { groupsOf } from "../../picture/paint/world/partitions.js";
 import type { Regions } from "../../picture/scene/scene.js";
-import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../core/world/latencies.js";
-import type { RunningWorld } from "../core/world/running-world.js";
+import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../world/latencies.js";
+import type { RunningWorld } from "../world/running-world.js";
 
 /** Groups the replicas into regions: replicas with a fast link between them share one. */
 export function regionsOf(run: RunningWorld, view: View, names: readonly string[] = []): Regions {

@@ -5,7 +5,7 @@ import { configurationOf, standingIn, talliesOf } from "../../base/wasm/membersh
 import { reachesMajority } from "../../base/wasm/reach.js";
 import { islandsOf } from "../../picture/paint/world/partitions.js";
 import type { Shortfall } from "../../picture/scene/scene.js";
-import type { DetailCache } from "../core/world/detail-cache.js";
+import type { DetailCache } from "../world/detail-cache.js";
 
 /** Returns each replica's shortfall, in the order of their IDs. The list is empty while no link is cut. */
 export function shortfallsOf(view: View, details: DetailCache): (Shortfall | undefined)[] {

@@ -13,9 +13,9 @@ import {
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import type { Message } from "../../picture/scene/scene.js";
 import type { Loss } from "../../picture/scene/spotlight.js";
-import { asInFlight, messagesUnder } from "../core/narrator/story-messages.js";
-import type { Frame } from "../core/session.js";
-import type { DetailCache } from "../core/world/detail-cache.js";
+import { asInFlight, messagesUnder } from "../narrator/story-messages.js";
+import type { Frame } from "../run/session.js";
+import type { DetailCache } from "../world/detail-cache.js";
 import { type SceneOptions, termShown } from "./options.js";
 
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */

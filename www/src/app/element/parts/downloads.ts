@@ -2,8 +2,8 @@
 
 import type { Lazy } from "../../../base/loading/lazy.js";
 import { loadFor } from "../../../cluster/controls/later-code.js";
-import type { Controller } from "../../../model/core/controller.js";
-import type { State } from "../../../model/core/state.js";
+import type { Controller } from "../../../model/controller.js";
+import type { State } from "../../../model/state/state.js";
 import { layoutIn } from "../options.js";
 import { CONTROLS, INSTRUMENTS, LESSONS, NETWORK, PANELS } from "./groups.js";
 

@@ -4,8 +4,8 @@ import words from "../../../../../src/text/en/inspector.json" with { type: "json
 import { holdersText } from "../../../base/text/entries.js";
 import { clientName, entryText, replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
-import type { Frame } from "../../../model/core/session.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { Frame } from "../../../model/run/session.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import { fact } from "./facts.js";
 
 export function entryFacts(

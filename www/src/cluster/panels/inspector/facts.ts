@@ -20,8 +20,8 @@ import { readMessages } from "../../../base/wasm/in-flight.js";
 import { configurationOf, halvesOf, isJoint } from "../../../base/wasm/membership.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { furtherBugs } from "../../../base/wasm/rules.js";
-import type { Frame } from "../../../model/core/session.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { Frame } from "../../../model/run/session.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 
 /** A line of a list of facts: a name and its value. */
 export function fact(name: string, value: unknown) {

@@ -7,9 +7,9 @@ import words from "../../../../../src/text/en/inspector.json" with { type: "json
 import type { MessageDetail, ReplicaDetail, View } from "../../../../pkg/raftarium.js";
 import { entryThatMatters } from "../../../base/wasm/committed.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
-import { COMMANDS } from "../../../model/core/commands.js";
-import type { Frame } from "../../../model/core/session.js";
-import { shownGraded } from "../../../model/core/shown.js";
+import { COMMANDS } from "../../../model/commands.js";
+import type { Frame } from "../../../model/run/session.js";
+import { shownGraded } from "../../../model/run/shown.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import { sameSubject } from "../../../picture/scene/subject.js";
 import { courseJson, courseJsonStyle, messageLike } from "../../controls/course-json.js";

@@ -5,7 +5,7 @@ import { count, replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import { type Commitments, entryThatMatters, lastCommitted } from "../../../base/wasm/committed.js";
 import { isJoint } from "../../../base/wasm/membership.js";
-import type { State, WhyTopic } from "../../../model/core/state.js";
+import type { State, WhyTopic } from "../../../model/state/state.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { Asked } from "./raft-why.js";
 

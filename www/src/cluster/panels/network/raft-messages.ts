@@ -10,7 +10,7 @@ import { messageName, messageText } from "../../../base/text/messages.js";
 import { endName, labelled } from "../../../base/text/names.js";
 import { counted, joined, say } from "../../../base/text/say.js";
 import { type InFlight, readMessages, sendingTimes } from "../../../base/wasm/in-flight.js";
-import { showsReplay } from "../../../model/core/shown.js";
+import { showsReplay } from "../../../model/run/shown.js";
 import { termColour } from "../../../picture/canvas/palette.js";
 import { ellipsisIcon } from "../../ui/icons.js";
 import { Part } from "../../ui/part.js";

@@ -7,8 +7,8 @@ import type { Action, ClientView, ReplicaView, View } from "../../../../pkg/raft
 import { clientName, replicaName, sentenceCase, stateName } from "../../../base/text/names.js";
 import { say, worded } from "../../../base/text/say.js";
 import { configurationOf, standingIn } from "../../../base/wasm/membership.js";
-import { COMMANDS } from "../../../model/core/commands.js";
-import type { State } from "../../../model/core/state.js";
+import { COMMANDS } from "../../../model/commands.js";
+import type { State } from "../../../model/state/state.js";
 import { Part } from "../../ui/part.js";
 import { RovingRows } from "../../ui/roving-rows.js";
 import { shared } from "../../ui/styles/shared.css.js";

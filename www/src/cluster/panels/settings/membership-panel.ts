@@ -16,7 +16,7 @@ import {
   type TargetMembers,
   targetMembersOf,
 } from "../../../base/wasm/membership.js";
-import type { State } from "../../../model/core/state.js";
+import type { State } from "../../../model/state/state.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";

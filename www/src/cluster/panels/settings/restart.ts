@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/settings.json" with { type: "json"
 import type { Flaw, Scenario, View } from "../../../../pkg/raftarium.js";
 import { shownError } from "../../../base/text/failures.js";
 import { say } from "../../../base/text/say.js";
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 
 /** Returns a scenario with the settings and the flaws of a view. Its narration would no longer fit, and is left out. */
 export function withShownSettings(scenario: Scenario, view: View): Scenario {

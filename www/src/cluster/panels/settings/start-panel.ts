@@ -9,8 +9,8 @@ import words from "../../../../../src/text/en/settings.json" with { type: "json"
 import type { Flaw } from "../../../../pkg/raftarium.js";
 import { flawTitle } from "../../../base/text/flaws.js";
 import { say } from "../../../base/text/say.js";
-import { delaysOf } from "../../../model/core/settings.js";
-import type { State } from "../../../model/core/state.js";
+import type { State } from "../../../model/state/state.js";
+import { delaysOf } from "../../../model/world/settings.js";
 import { choiceField, numberField } from "../../ui/fields.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";

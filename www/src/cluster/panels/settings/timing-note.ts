@@ -3,8 +3,8 @@ import { html } from "lit";
 import type { Timing } from "../../../../pkg/raftarium.js";
 import type { Delays } from "../../../base/text/timing.js";
 import { timingWarning } from "../../../base/text/timing.js";
-import { delaysOf } from "../../../model/core/settings.js";
-import type { State } from "../../../model/core/state.js";
+import type { State } from "../../../model/state/state.js";
+import { delaysOf } from "../../../model/world/settings.js";
 
 /**
  * Renders the timing warning. The element exists even while empty, since screen readers announce

@@ -5,7 +5,7 @@ import words from "../../../../../src/text/en/stage-menus.json" with { type: "js
 import type { PairView, ReplicaView } from "../../../../pkg/raftarium.js";
 import { datum, replicaName } from "../../../base/text/names.js";
 import { count, counted, say } from "../../../base/text/say.js";
-import type { State } from "../../../model/core/state.js";
+import type { State } from "../../../model/state/state.js";
 import { dialogHeader } from "../../ui/dialog.js";
 import { Part } from "../../ui/part.js";
 import { scrollable } from "../../ui/scrollable.js";

@@ -2,7 +2,7 @@
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
-import { COMMANDS, type Command } from "../../../model/core/commands.js";
+import { COMMANDS, type Command } from "../../../model/commands.js";
 import type { Disc, Rect } from "../../../picture/paint/layout.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";

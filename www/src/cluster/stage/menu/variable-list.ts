@@ -5,8 +5,8 @@ import words from "../../../../../src/text/en/stage-menus.json" with { type: "js
 import { bodyFields, noEntries } from "../../../base/text/bodies.js";
 import { counted, say } from "../../../base/text/say.js";
 import { type Variable, variablesOf } from "../../../base/text/variables.js";
-import type { State } from "../../../model/core/state.js";
-import { TRACKED_MAX } from "../../../model/core/world/detail-cache.js";
+import type { State } from "../../../model/state/state.js";
+import { TRACKED_MAX } from "../../../model/world/detail-cache.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 
 /** Returns a replica's variables or a message's arguments. Other subjects have none. */

@@ -1,5 +1,5 @@
 /** Lists the files that the user has dropped, and reads their first bytes. */
-import { lossyText } from "../../../model/core/file-text.js";
+import { lossyText } from "../../../model/input/file-text.js";
 import type { Dropped, NamedFile } from "./drops.js";
 
 /**

@@ -2,7 +2,7 @@
 import { html, type LitElement, nothing } from "lit";
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import { backIcon } from "../../../cluster/ui/icons.js";
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 import { changedRules, continuation } from "./take-over.js";
 
 export class LiveCluster {

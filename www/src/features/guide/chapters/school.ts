@@ -2,9 +2,9 @@
 import firstLesson from "../../../../../src/runs/lesson/chapters/01.json" with { type: "json" };
 import { readLesson } from "../../../../pkg/raftarium.js";
 import { enterCore } from "../../../base/wasm/load.js";
-import type { Controller } from "../../../model/core/controller.js";
-import type { State } from "../../../model/core/state.js";
-import type { WorldSource } from "../../../model/core/world/running-world.js";
+import type { Controller } from "../../../model/controller.js";
+import type { State } from "../../../model/state/state.js";
+import type { WorldSource } from "../../../model/world/running-world.js";
 import type { Guesses } from "../../authoring/logs/answers.js";
 import {
   type CoursePage,

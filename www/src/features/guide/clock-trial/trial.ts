@@ -1,8 +1,8 @@
 /** Runs a part of a lesson with one slow clock. The simulator decides whether the read is stale. */
 import type { Lesson } from "../../../../pkg/raftarium.js";
-import { goOn, inCopy } from "../../../model/core/world/copies.js";
 import { harmIn } from "../../../model/describe/find-harm.js";
 import { sceneNow } from "../../../model/describe/simulated.js";
+import { goOn, inCopy } from "../../../model/world/copies.js";
 import type { Scene } from "../../../picture/scene/scene.js";
 import { leaseHistory, leasesAt } from "../stage/leases.js";
 

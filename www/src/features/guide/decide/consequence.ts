@@ -5,9 +5,9 @@ import { duration, replicaName } from "../../../base/text/names.js";
 import { joined, say } from "../../../base/text/say.js";
 import { readMessages } from "../../../base/wasm/in-flight.js";
 import { tagOf } from "../../../base/wasm/match.js";
-import type { Controller } from "../../../model/core/controller.js";
-import { goOn } from "../../../model/core/world/copies.js";
+import type { Controller } from "../../../model/controller.js";
 import { harmIn } from "../../../model/describe/find-harm.js";
+import { goOn } from "../../../model/world/copies.js";
 import type { HarmKind } from "../../../picture/scene/harm.js";
 
 /** The limit of the search for a harm or for the end of a delay, in virtual time. */

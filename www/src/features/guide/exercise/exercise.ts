@@ -2,7 +2,7 @@
 import { exerciseLink } from "../../../../pkg/raftarium.js";
 import { enterCore, plain } from "../../../base/wasm/load.js";
 import { fingerprint } from "../../../cluster/ui/storage.js";
-import type { WorldSource } from "../../../model/core/world/running-world.js";
+import type { WorldSource } from "../../../model/world/running-world.js";
 import type { Script, Task } from "../guide-state.js";
 
 /**

@@ -9,7 +9,7 @@ import { fallbackPicture } from "../../../cluster/stage/picture.js";
 import { copyText } from "../../../cluster/ui/clipboard.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { linkIcon, nextIcon, saveIcon } from "../../../cluster/ui/icons.js";
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 import { fragmentOf } from "./exercise.js";
 
 /** The outcome of a button, with the link if the teacher must copy it by hand. */

@@ -13,8 +13,8 @@ import {
 import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { enterCore, openLink, plain } from "../../../base/wasm/load.js";
-import type { Controller } from "../../../model/core/controller.js";
-import type { RunningWorld, WorldSource } from "../../../model/core/world/running-world.js";
+import type { Controller } from "../../../model/controller.js";
+import type { RunningWorld, WorldSource } from "../../../model/world/running-world.js";
 import type { Exercise, Script } from "../guide-state.js";
 import type { KeptWork } from "../place/kept-work.js";
 import { changeGuide } from "../state.js";

@@ -4,7 +4,7 @@ import type { Goal, Offer, Recording } from "../../../../pkg/raftarium.js";
 import { operationText, sentenceCase } from "../../../base/text/names.js";
 import { readModeName, readModeNames, readModeOf } from "../../../base/text/read-modes.js";
 import { say } from "../../../base/text/say.js";
-import type { RequestAction } from "../../../model/core/requests.js";
+import type { RequestAction } from "../../../model/input/requests.js";
 import { isSameMove } from "../fairness.js";
 import { partsOf } from "../next-value.js";
 import { offeredRequests } from "../offered.js";

@@ -3,7 +3,7 @@
  * not the teacher's, so an exercise keeps all of them.
  */
 import type { Recording } from "../../../../pkg/raftarium.js";
-import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import { goOn, inCopy } from "../../../model/world/copies.js";
 
 /** The time at which a story's cluster becomes an ordinary one: `Rules::LIVE_US`. */
 const LIVE_US = 2;

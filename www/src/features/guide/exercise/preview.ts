@@ -1,5 +1,5 @@
 /** “Try it” replaces the teacher's run with the exercise. This file keeps that run until the teacher leaves the guide. */
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 import { isExercise } from "./exercise.js";
 
 interface Preview {

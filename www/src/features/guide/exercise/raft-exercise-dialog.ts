@@ -10,7 +10,7 @@ import { coverMenu, openMenuAround, returnFocus } from "../../../cluster/ui/menu
 import { Part } from "../../../cluster/ui/part.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import {
   type Basis,
   basisOf,

@@ -1,6 +1,6 @@
 /** Replays a run to the end of a task's time limit. This file uses no element. */
 import type { Goal, GoalView, Recording } from "../../../../pkg/raftarium.js";
-import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import { goOn, inCopy } from "../../../model/world/copies.js";
 
 /**
  * The maximum number of events that are simulated for one task, because the teacher waits for them. Five quiet replicas

@@ -6,7 +6,7 @@ import words from "../../../../../src/text/en/exercise.json" with { type: "json"
 import { type Goal, type GoalView, linkOf } from "../../../../pkg/raftarium.js";
 import { say } from "../../../base/text/say.js";
 import { isSimulationError } from "../../../base/wasm/errors.js";
-import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import { goOn, inCopy } from "../../../model/world/copies.js";
 import type { Basis, Draft } from "./draft.js";
 import { type MadeMove, repeatAsStudent } from "./repetition.js";
 import { NUMBERS, type Trial, type Way } from "./trial.js";

@@ -10,7 +10,7 @@ import {
   Simulation,
 } from "../../../../pkg/raftarium.js";
 import { enterCore, plain } from "../../../base/wasm/load.js";
-import { EVENTS_AT_ONCE, goOn, inCopy } from "../../../model/core/world/copies.js";
+import { EVENTS_AT_ONCE, goOn, inCopy } from "../../../model/world/copies.js";
 import type { Script, Step, Task } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
 import { openingOf } from "./opening.js";

@@ -2,8 +2,8 @@
  * Keeps a teacher's input to “Make an exercise”. It belongs to the controller, because the dialog's element is replaced
  * when its menu moves, and the teacher closes the dialog to work on the solution.
  */
-import type { Controller } from "../../../model/core/controller.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { Controller } from "../../../model/controller.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import type { Basis, Draft } from "./draft.js";
 import type { Values } from "./values.js";
 

@@ -4,7 +4,7 @@
  */
 
 import { download } from "../../../cluster/ui/files/download.js";
-import { lossyText } from "../../../model/core/file-text.js";
+import { lossyText } from "../../../model/input/file-text.js";
 
 /** The index of a solved step, and its code. */
 export type Solution = readonly [step: number, code: string];

@@ -1,5 +1,5 @@
 /** Notes the student's step and attempt at each change, and finds them again when the student returns. */
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 import type { Attempt } from "../attempt.js";
 import { EXAM, workNameAt } from "../chapters/course.js";
 import { workNameOf } from "../exercise/exercise.js";

@@ -8,14 +8,14 @@ import { duration, replicaName } from "../../../base/text/names.js";
 import { joined, say } from "../../../base/text/say.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { hasBug } from "../../../base/wasm/rules.js";
+import { timeOn } from "../../../model/describe/regions.js";
 import {
   type Latencies,
   latenciesAfter,
   SLOW_US,
   timesOf,
-} from "../../../model/core/world/latencies.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
-import { timeOn } from "../../../model/describe/regions.js";
+} from "../../../model/world/latencies.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import { LINKED_MAX } from "../../../picture/paint/layout.js";
 import { pairsOf } from "../../../picture/paint/world/links.js";
 import { endOf, type Facts, type NumberedCell, type Remark } from "../../../picture/scene/scene.js";

@@ -13,7 +13,7 @@ import {
 } from "../../../../pkg/raftarium.js";
 import { outcomeText } from "../../../base/text/message-words.js";
 import { majorityOf } from "../../../base/wasm/membership.js";
-import { inCopy } from "../../../model/core/world/copies.js";
+import { inCopy } from "../../../model/world/copies.js";
 import { endOf, type Leases, type TimeBar } from "../../../picture/scene/scene.js";
 
 const NOTICES = 200;

@@ -2,8 +2,8 @@
 
 import type { Simulation, View } from "../../../../pkg/raftarium.js";
 import { assignmentText } from "../../../base/text/names.js";
-import { inCopy, playedTo } from "../../../model/core/world/copies.js";
 import { slotOf } from "../../../model/describe/simulated-replicas.js";
+import { inCopy, playedTo } from "../../../model/world/copies.js";
 import type { Snapshot } from "../../../picture/scene/scene.js";
 
 const NOTICES = 200;

@@ -5,9 +5,9 @@
 
 import type { StepSubject, View } from "../../../../pkg/raftarium.js";
 import type { DirectedStage, Director } from "../../../cluster/stage/director.js";
-import type { Controller } from "../../../model/core/controller.js";
-import type { State } from "../../../model/core/state.js";
+import type { Controller } from "../../../model/controller.js";
 import type { DescribeFrame } from "../../../model/describe/frame-picture.js";
+import type { State } from "../../../model/state/state.js";
 import type { Drawing } from "../../../picture/paint/drawing.js";
 import type { Look } from "../../../picture/paint/look.js";
 import type { Scene } from "../../../picture/scene/scene.js";

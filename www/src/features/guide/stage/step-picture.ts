@@ -1,8 +1,8 @@
 /** Makes the scene and the look of a frame in a lesson's step. */
 import type { View } from "../../../../pkg/raftarium.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
 import { stallIn } from "../../../model/describe/find-harm.js";
 import { type DescribeFrame, framePicture, harmAt } from "../../../model/describe/frame-picture.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import type { Harm } from "../../../picture/scene/harm.js";
 import type { Spotlight } from "../../../picture/scene/spotlight.js";
 import type { Name } from "../../../picture/scene/subject.js";

@@ -8,8 +8,8 @@ import type {
   Timers,
 } from "../../../../pkg/raftarium.js";
 import type { Delays } from "../../../base/text/timing.js";
-import { delaysOf } from "../../../model/core/settings.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
+import { delaysOf } from "../../../model/world/settings.js";
 
 export const SIDES = [0, 1] as const;
 export type Side = (typeof SIDES)[number];

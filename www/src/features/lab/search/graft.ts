@@ -4,7 +4,7 @@ import type { Find, Moment, SearchOrder, SeekRequest, View } from "../../../../p
 import { diskFaultText } from "../../../base/text/events/violations.js";
 import { listed, replicaName, seconds, sentence } from "../../../base/text/names.js";
 import { joined, recorded, say } from "../../../base/text/say.js";
-import type { RunningWorld } from "../../../model/core/world/running-world.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 import { type Failure, failuresIn } from "./failures.js";
 import type { Search } from "./hunt.js";
 import { goalText, propertyName } from "./questions.js";

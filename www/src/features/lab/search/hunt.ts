@@ -20,7 +20,7 @@ import { shownError } from "../../../base/text/failures.js";
 import { replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import { freshSeed } from "../../../base/wasm/load.js";
-import type { Controller, SearchMode } from "../../../model/core/controller.js";
+import type { Controller, SearchMode } from "../../../model/controller.js";
 import { labWorker } from "../lab-worker.js";
 import { type Failure, failuresIn, NOTICES_MAX } from "./failures.js";
 import { type Grafted, graft } from "./graft.js";

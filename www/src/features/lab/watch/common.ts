@@ -3,7 +3,7 @@ import { html } from "lit";
 import words from "../../../../../src/text/en/watch.json" with { type: "json" };
 import { seconds } from "../../../base/text/names.js";
 import { joined, say, worded } from "../../../base/text/say.js";
-import type { Controller } from "../../../model/core/controller.js";
+import type { Controller } from "../../../model/controller.js";
 import { faultText } from "../../report/model/descriptions.js";
 import { Lanes } from "../../report/model/lanes.js";
 import type { Answers, Series } from "./reports.js";

@@ -19,7 +19,7 @@ import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
 import { setWayBack } from "../../../cluster/ui/way-back.js";
-import { fileText } from "../../../model/core/file-text.js";
+import { fileText } from "../../../model/input/file-text.js";
 import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { FAULTS, type Settings } from "../judge/protocol.js";

@@ -5,7 +5,7 @@
 import words from "../../../../../src/text/en/report.json" with { type: "json" };
 import { duration } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
-import { sampleStep } from "../../../model/core/time/sorted.js";
+import { sampleStep } from "../../../model/world/sorted.js";
 import { termPaint } from "../../../picture/canvas/palette.js";
 import type { Rect } from "../../../picture/paint/layout.js";
 import { signed } from "../model/descriptions.js";

@@ -1,6 +1,6 @@
 /** Helpers for lists that are sorted by time. */
 
-import { countBefore } from "../../../model/core/time/sorted.js";
+import { countBefore } from "../../../model/world/sorted.js";
 import type { Span } from "../../../picture/canvas/time-scale.js";
 
 /** Returns the number of items in a sorted list whose time is at most `us`. */

@@ -18,7 +18,7 @@ import { copyText } from "../../../../cluster/ui/clipboard.js";
 import { definePart } from "../../../../cluster/ui/define.js";
 import { download } from "../../../../cluster/ui/files/download.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
-import type { Controller } from "../../../../model/core/controller.js";
+import type { Controller } from "../../../../model/controller.js";
 import { asSvgText } from "../../../../picture/canvas/still.js";
 import { attributesIn } from "../../first-line.js";
 import type { Given } from "../../logs/given.js";

@@ -1,0 +1,211 @@
+/** Every way to send a request. Each press records one `request` action. */
+
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import type { Action, Answer, Operation, ReadMode, View } from "../../../pkg/raftarium.js";
+import { shownError } from "../../base/text/failures.js";
+import { answerText, operationText } from "../../base/text/names.js";
+import { say } from "../../base/text/say.js";
+import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
+import { plain } from "../../base/wasm/load.js";
+import { PERSON } from "../../base/wasm/person.js";
+import type { By } from "../state/activity.js";
+import { RAFTSCOPE } from "../state/state.js";
+import type { Uses } from "../time/modules.js";
+import type { RunningWorld } from "../world/running-world.js";
+
+/** The key of the numbered commands, which an element without a form sends. */
+const KEY = "n";
+
+export type RequestAction = Extract<Action, { request: unknown }>;
+
+export interface Choices {
+  /** The replica that gets the first attempt. By default, or without a leader, the client chooses. */
+  readonly target?: number | "leader" | undefined;
+  readonly reads?: ReadMode | undefined;
+}
+
+export interface RequestForm {
+  readonly key: string;
+  setKey(key: string): void;
+  /** Returns the put that the fields describe, unless they are invalid. */
+  takePut(): Operation | undefined;
+  /** Submits a request, and shows the reason if it is refused. */
+  send(operation: Operation, target: number): unknown;
+  /** Takes note of an action of the user. */
+  acted(action: Action): void;
+}
+
+type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions" | "narrator">;
+
+export class Requests {
+  /** The request form, if the element has one. */
+  form: RequestForm | undefined;
+  readonly #uses: Needs;
+
+  constructor(uses: Needs) {
+    this.#uses = uses;
+  }
+
+  /**
+   * Sends a request to the cluster as client 1. A read uses the mode `reads`, or by default the
+   * protocol's mode. Rejects with an error that can be shown to the user. `form` is given for the form's own request.
+   */
+  ask(
+    operation: Operation,
+    reads?: ReadMode,
+    by: By = "person",
+    form?: Pick<Choices, "target">,
+  ): Promise<Answer> {
+    const { guide, status, session, actions, narrator } = this.#uses;
+    void session.wake();
+    // The host may change its objects while the request waits for a world.
+    const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
+    const answer = session.delays(by)
+      ? session.whenThere(() => this.#request(what, how, form?.target), { by })
+      : this.#request(what, how, form?.target);
+    // Scripts and lessons also ask in the user's name, and keep their timing.
+    narrator.acted(form ? "person" : "host");
+    if (by === "person") {
+      // As with an action, the outcome of the previous command is now stale.
+      status.clear();
+      guide()?.acted({ asked: { operation } });
+    }
+    // With this handler a caller may drop the promise without an unhandled rejection.
+    answer.then(
+      (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
+      (error) => {
+        actions.report(by, { asked: { operation } }, { unanswered: { reason: errorText(error) } });
+      },
+    );
+    return answer;
+  }
+
+  /** Sends the request of the user's form. Resolves with its answer, unless a seek prevents the press, and rejects like `ask`. */
+  async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
+    const { store, status, actions } = this.#uses;
+    return actions.press(() => {
+      store.set({ hasRequested: true });
+      const queued = () => this.#view?.clients[PERSON - 1]?.queued ?? 0;
+      const queuedBefore = queued();
+      const answer = this.ask(operation, reads, "person", { target });
+      if ("put" in operation && queued() > queuedBefore) {
+        status.show(words.put_queued, "remark");
+      }
+      return answer;
+    });
+  }
+
+  /** Sends the form's put to a replica. */
+  putHere(replica: number): void {
+    const { store, live, status, actions } = this.#uses;
+    actions.press(() => {
+      const { form } = this;
+      const view = this.#view;
+      const operation = live.run && (form ? form.takePut() : numberedPut(live.run));
+      if (!view || !operation) {
+        return;
+      }
+      // Labs count entries, so their puts are appended at once, and never retried.
+      const isLab = !form || store.state.source === RAFTSCOPE;
+      const action = requestAt(view, replica, { request: { operation } }, isLab);
+      if (!action.request.new_client) {
+        this.#sendTo(replica, operation);
+      } else if (this.#attempt(action) && !isLab) {
+        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
+      }
+    });
+  }
+
+  /** Sends a get of the form's key to a replica. */
+  getHere(replica: number): void {
+    this.#sendTo(replica, { get: { key: this.form?.key ?? KEY } });
+  }
+
+  /** Sends an exercise's request to a replica. Only the run reports the answer. */
+  sendAt(replica: number, action: RequestAction): void {
+    this.#uses.actions.press(() => {
+      const view = this.#view;
+      return view && this.#attempt(requestAt(view, replica, action));
+    });
+  }
+
+  get #view(): View | undefined {
+    return this.#uses.live.run?.look((world) => world.view());
+  }
+
+  #attempt(action: RequestAction): boolean {
+    this.#uses.store.set({ hasRequested: true });
+    return this.#uses.actions.attempt(action);
+  }
+
+  #sendTo(target: number, operation: Operation): void {
+    if (this.form) {
+      this.form.send(operation, target);
+      return;
+    }
+    const { status } = this.#uses;
+    this.submit(operation, { target }).then(
+      (answer) => {
+        if (answer) {
+          status.show(`${operationText(operation)} → ${answerText(answer)}`);
+        }
+      },
+      (error) => {
+        // A move in time or to another run abandons the request, which is no failure.
+        // If the client gives up, the run's own notice says so.
+        if (!(error instanceof NoWorldError || error instanceof GaveUpError)) {
+          status.show(shownError(error));
+        }
+      },
+    );
+  }
+
+  async #request(
+    operation: Operation,
+    reads: ReadMode | undefined,
+    target: Choices["target"],
+  ): Promise<Answer> {
+    const { session, actions } = this.#uses;
+    actions.prepare("host");
+    try {
+      const run = session.world();
+      const to = target === "leader" ? this.#view?.leader : target;
+      // ANCHOR: request
+      const sequence = run.call("request", operation, PERSON, reads, to);
+      actions.applied(run);
+      return run.answerTo(sequence);
+      // ANCHOR_END: request
+    } catch (error) {
+      session.recoverFrom(error);
+      throw error;
+    }
+  }
+}
+
+/**
+ * Returns the action of “Put here” or “Get here”. While the user waits, or with `isLab`, a leader gets a put from a further
+ * client, so that its log can hold several uncommitted entries.
+ */
+export function requestAt(
+  { replicas, clients }: View,
+  to: number,
+  { request: { operation, reads } }: RequestAction,
+  isLab = false,
+): RequestAction {
+  const { role, status } = replicas[to - 1] ?? {};
+  const { current, queued } = clients[PERSON - 1] ?? {};
+  const isFurther =
+    "put" in operation && role === "leader" && status === "running" && (isLab || current || queued);
+  return { request: isFurther ? { operation, to, new_client: true } : { operation, reads, to } };
+}
+
+/** Returns the next put of `KEY`. The run itself keeps the count, so it continues in an opened link. */
+function numberedPut(run: RunningWorld): Operation {
+  // The list of actions is otherwise refreshed only after a frame.
+  run.checkpoint();
+  const earlier = run.actionsUntil(run.now.at_us).filter((action) => {
+    const operation = "request" in action && action.request.operation;
+    return operation && "put" in operation && operation.put.key === KEY;
+  });
+  return { put: { key: KEY, value: String(earlier.length + 1) } };
+}
