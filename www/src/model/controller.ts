@@ -18,10 +18,12 @@ import { undoLastPress } from "./input/undo.js";
 import { Narrator } from "./narrator/narrator.js";
 import { Actions } from "./run/actions.js";
 import type { FrameLoop } from "./run/frame-loop.js";
+import type { GuideListener, Live } from "./run/live.js";
 import { Pace } from "./run/pace.js";
-import { type Frame, Session } from "./run/session.js";
-import { Display, type Shown } from "./run/shown.js";
+import { Session } from "./run/session.js";
+import { Display } from "./run/shown.js";
 import type { By } from "./state/activity.js";
+import type { Instruments } from "./state/state.js";
 import {
   type EventFilter,
   FIRST_SCENARIO,
@@ -34,22 +36,14 @@ import {
 } from "./state/state.js";
 import { StatusLine } from "./state/status.js";
 import { englishMessage, Store, type WordedFailure } from "./state/store.js";
-import type { GuideListener, Live } from "./time/modules.js";
 import { announceNewBranches } from "./time/new-branch.js";
 import { Poster } from "./time/poster.js";
 import { Sharing } from "./time/sharing.js";
 import { TimeTravel } from "./time/travel.js";
+import type { Frame, Shown } from "./world/frame.js";
 import type { Platform } from "./world/platform.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 import { FIRST_SPEED } from "./world/speed.js";
-
-/** The entry point to the laboratory's instruments. It first fetches the code that it needs. */
-export interface Instruments {
-  /** Opens the “Search” tab, with the displayed moment as the starting point. */
-  search(mode: SearchMode): void;
-}
-
-export type SearchMode = "break" | "goal" | "certainty";
 
 /** The controller of one element. `apply` is its only method that throws. */
 export class Controller extends Store {

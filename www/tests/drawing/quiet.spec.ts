@@ -1,7 +1,7 @@
 /** Counts the frames of a cluster in which little happens, on a supplied clock. */
 import { type Action, MessageField } from "../../pkg/raftarium.js";
 import { COMMANDS } from "../../src/model/commands.js";
-import type { Frame } from "../../src/model/run/session.js";
+import type { Frame } from "../../src/model/world/frame.js";
 import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";

@@ -15,7 +15,7 @@ import { scrollable } from "../../cluster/ui/scrollable.js";
 import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
-import type { NarratorRoom } from "../../model/narrator/narrator.js";
+import type { NarratorRoom } from "../../model/narrator/room.js";
 import { isInstrument, type StageMode } from "../../model/state/state.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { subjectParts } from "../../picture/paint/look.js";

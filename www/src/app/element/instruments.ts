@@ -1,5 +1,6 @@
 /** The laboratory's instruments, which the attribute `instruments` gives to an element. */
-import type { Controller, Instruments } from "../../model/controller.js";
+import type { Controller } from "../../model/controller.js";
+import type { Instruments } from "../../model/state/state.js";
 
 /** Returns the instruments for one element. Their code is fetched when it is first needed. */
 export function instrumentsFor(controller: Controller): Instruments {

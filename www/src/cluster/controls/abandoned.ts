@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
 import { replicaNames } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import type { Shown } from "../../model/run/shown.js";
+import type { Shown } from "../../model/world/frame.js";
 
 /**
  * Names the learners that the user has asked to make voters, if the leader no longer plans that.

@@ -6,7 +6,8 @@ import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import type { Recording } from "../../../pkg/raftarium.js";
 import { isAlarming } from "../../base/text/events/notices.js";
-import type { Controller, Instruments } from "../../model/controller.js";
+import type { Controller } from "../../model/controller.js";
+import type { Instruments } from "../../model/state/state.js";
 import { closeIcon } from "../ui/icons.js";
 import { retryButton } from "../ui/retry.js";
 

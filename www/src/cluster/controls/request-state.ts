@@ -28,9 +28,9 @@ import { PERSON } from "../../base/wasm/person.js";
 import { copiesOf } from "../../model/narrator/hops.js";
 import { isGenerated } from "../../model/narrator/line.js";
 import { copiesText, weakest } from "../../model/narrator/sentences.js";
-import type { Frame } from "../../model/run/session.js";
 import type { State } from "../../model/state/state.js";
 import { lastAsked } from "../../model/world/details.js";
+import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
 

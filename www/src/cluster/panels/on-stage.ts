@@ -3,8 +3,8 @@ import type { ReplicaView } from "../../../pkg/raftarium.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { isJoint } from "../../base/wasm/membership.js";
 import type { Line } from "../../model/narrator/line.js";
-import type { Frame } from "../../model/run/session.js";
 import { flashKind } from "../../model/world/flash-kinds.js";
+import type { Frame } from "../../model/world/frame.js";
 import type { LegendKind, OtherKind } from "../../picture/paint/marks/legend-shapes.js";
 
 /**

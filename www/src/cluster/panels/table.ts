@@ -5,7 +5,7 @@ import type { LinkView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { clientName, count, operationText, replicaName, stateName } from "../../base/text/names.js";
 import { counted, type Forms, joined, say } from "../../base/text/say.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import type { Frame } from "../../model/run/session.js";
+import type { Frame } from "../../model/world/frame.js";
 import { Part } from "../ui/part.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";

@@ -7,7 +7,7 @@ import { messageText } from "../../base/text/messages.js";
 import { labelled, replicaName } from "../../base/text/names.js";
 import { joined } from "../../base/text/say.js";
 import { findMessage } from "../../base/wasm/in-flight.js";
-import type { Frame } from "../../model/run/session.js";
+import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import type { Client } from "../../picture/scene/scene.js";
 import type { Subject } from "../../picture/scene/subject.js";

@@ -17,8 +17,8 @@ import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { COMMANDS, type Command } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
-import type { Frame } from "../../model/run/session.js";
 import type { State } from "../../model/state/state.js";
+import type { Frame } from "../../model/world/frame.js";
 import type { Subject } from "../../picture/scene/subject.js";
 
 /** One line of a menu: an action on the world, or a command. */

@@ -13,7 +13,7 @@ import { labelled, replicaName } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { spokenKeys } from "../../model/commands.js";
-import type { Frame } from "../../model/run/session.js";
+import type { Frame } from "../../model/world/frame.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { contentsOf } from "../../picture/paint/marks/pills.js";
 import { pairsOf } from "../../picture/paint/world/links.js";

@@ -7,7 +7,7 @@ import { isSameLink } from "../../picture/paint/world/tracks.js";
 import { endOf, type Link, type Message, type Scene } from "../../picture/scene/scene.js";
 import { JUST_US, lossIn } from "../../picture/scene/spotlight.js";
 import type { Line } from "../narrator/line.js";
-import type { Frame } from "../run/session.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { spanOfCaption } from "./caption-marks.js";
 import { followedWords, isDoomed } from "./followed-words.js";

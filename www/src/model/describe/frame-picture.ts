@@ -5,7 +5,7 @@ import type { Harm } from "../../picture/scene/harm.js";
 import type { Scene } from "../../picture/scene/scene.js";
 import { watchedIn } from "../../picture/scene/subject.js";
 import type { Controller } from "../controller.js";
-import type { Frame } from "../run/session.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { isFollowable } from "../world/speed.js";
 import { harmIn } from "./find-harm.js";

@@ -5,8 +5,8 @@
  */
 
 import { endOf, type Flash } from "../../picture/scene/scene.js";
-import type { Frame } from "../run/session.js";
 import { flashKind, lifeUs, STORY_US } from "../world/flash-kinds.js";
+import type { Frame } from "../world/frame.js";
 import { isBroken } from "./find-harm.js";
 import type { SceneOptions } from "./options.js";
 

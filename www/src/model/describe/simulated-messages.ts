@@ -14,8 +14,8 @@ import { LINKED_MAX } from "../../picture/paint/layout.js";
 import type { Message } from "../../picture/scene/scene.js";
 import type { Loss } from "../../picture/scene/spotlight.js";
 import { asInFlight, messagesUnder } from "../narrator/story-messages.js";
-import type { Frame } from "../run/session.js";
 import type { DetailCache } from "../world/detail-cache.js";
+import type { Frame } from "../world/frame.js";
 import { type SceneOptions, termShown } from "./options.js";
 
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */

@@ -8,6 +8,7 @@ import { say } from "../../base/text/say.js";
 import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
+import type { Narrator } from "../narrator/narrator.js";
 import type { By } from "../state/activity.js";
 import { RAFTSCOPE } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
@@ -35,7 +36,9 @@ export interface RequestForm {
   acted(action: Action): void;
 }
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions" | "narrator">;
+type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions"> & {
+  readonly narrator: Narrator;
+};
 
 export class Requests {
   /** The request form, if the element has one. */

@@ -1,11 +1,15 @@
 /** Owns the user's attention: the inspected item, the selected replicas, the open menu, the tab and the question of “Why?”. */
+
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { entryThatMatters } from "../../base/wasm/committed.js";
 import { type Subject, sameSubject } from "../../picture/scene/subject.js";
 import type { Tab } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
+import type { Poster } from "../time/poster.js";
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace" | "poster">;
+type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace"> & {
+  readonly poster: Poster;
+};
 
 export class Selection {
   readonly #uses: Needs;

@@ -1,4 +1,5 @@
 /** Single steps forwards and back. Each step names its event in the status line. */
+
 import byHand from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
@@ -8,6 +9,7 @@ import { joined } from "../../base/text/say.js";
 import { findMessage } from "../../base/wasm/in-flight.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
+import type { Narrator } from "../narrator/narrator.js";
 import type { State } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
 import { eventText, readReplicas, stepText, ticksText } from "../time/step-text.js";
@@ -21,7 +23,9 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time" | "narrator">;
+type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time"> & {
+  readonly narrator: Narrator;
+};
 
 export class Steps {
   readonly #uses: Needs;

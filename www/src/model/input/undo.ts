@@ -1,12 +1,16 @@
 /** Takes back the last press of the shown branch. The run goes back to the moment before it, on a new, empty branch. */
+
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Intervention, Moment, Recording } from "../../../pkg/raftarium.js";
 import { pressesOf, pressText } from "../../base/text/presses.js";
 import { say } from "../../base/text/say.js";
 import { MOVE_US } from "../../base/wasm/move.js";
+import type { Narrator } from "../narrator/narrator.js";
 import type { Uses } from "../time/modules.js";
 
-type Needs = Uses<"store" | "live" | "status" | "actions" | "time" | "narrator">;
+type Needs = Uses<"store" | "live" | "status" | "actions" | "time"> & {
+  readonly narrator: Narrator;
+};
 
 /** `figure` holds the actions of a figure that is being revised. Taking back a change to it restores its later ones. */
 export function undoLastPress(

@@ -11,10 +11,10 @@ import { tagOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { isViable } from "../../base/wasm/reach.js";
 import type { Flow } from "../run/pace.js";
-import type { Frame } from "../run/session.js";
 import { captionsAt } from "../state/captions.js";
 import type { Uses } from "../time/modules.js";
 import { lastAsked } from "../world/details.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
 import type { Fact, Reporter } from "./facts.js";
@@ -22,7 +22,6 @@ import { FaultReporter, hasConsequences, isReported } from "./faults.js";
 import { clientIn } from "./hops.js";
 import { Hurry } from "./hurry.js";
 import { KINDS } from "./kinds.js";
-import type { NarratorRoom } from "./narrator.js";
 import { NoteReporter, notesAfter, type Topics } from "./notes.js";
 import {
   actionGoal,
@@ -34,6 +33,7 @@ import {
   willHalt,
 } from "./plot.js";
 import { RequestReporter } from "./request.js";
+import type { NarratorRoom } from "./room.js";
 import { SentenceQueue } from "./sentence-queue.js";
 import { type Slide, withTold } from "./told.js";
 

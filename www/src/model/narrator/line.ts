@@ -18,10 +18,17 @@ import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
 import { marksOf } from "./kinds.js";
 import { moveText } from "./moves.js";
-import type { NarratorRoom } from "./narrator.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
+import type { NarratorRoom } from "./room.js";
 import { captionParts, factText, outcomeText } from "./sentences.js";
+
+declare module "../state/state.js" {
+  interface State {
+    /** The narrator's line. @internal */
+    readonly line?: Line | undefined;
+  }
+}
 
 /** An outcome displaces the headline for this much wall time. */
 const FRESH_MS = 4000;

@@ -3,8 +3,8 @@ import words from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import { readingMs } from "../../base/text/reading.js";
 import { MOVE_US } from "../../base/wasm/move.js";
 import type { Flow } from "../run/pace.js";
-import type { Frame } from "../run/session.js";
 import type { Uses } from "../time/modules.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 interface Owner {

@@ -3,17 +3,17 @@
  * waits for the visible sentence in the state `explaining`; `TRANSITIONS` lists the ways into and out of that state.
  * The narrator changes only the pace and what the stage stresses, so the run is the same with and without it.
  */
+
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Notice } from "../../../pkg/raftarium.js";
 import { type Flow, type Mode, unheld } from "../run/pace.js";
 import { stateAt } from "../run/shown.js";
 import type { By } from "../state/activity.js";
 import { captionsAt } from "../state/captions.js";
-import type { When } from "../state/events.js";
 import type { State } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
 import { lastAsked } from "../world/details.js";
-import type { RunningWorld } from "../world/running-world.js";
+import type { RunningWorld, When } from "../world/running-world.js";
 import { isSlowMotion } from "../world/speed.js";
 import { NarratorFlow } from "./flow.js";
 import { lineOf } from "./line.js";
@@ -22,6 +22,7 @@ import { Topics } from "./notes.js";
 import { captionGoal, figureEndUs, hasSettled } from "./plot.js";
 import { Replay } from "./replay.js";
 import { Review } from "./review.js";
+import type { NarratorRoom } from "./room.js";
 import type { SentenceQueue } from "./sentence-queue.js";
 import { SentenceStep } from "./sentence-step.js";
 import { Skipping } from "./skipping.js";
@@ -51,20 +52,6 @@ const TRANSITIONS: Record<NarratorState, Partial<Record<NarratorEvent, NarratorS
   },
   replaying: { replayed: "explaining", act: "explaining", skip: "skipped", script: "scripted" },
 };
-
-/** The room that an element has for the line. */
-export interface NarratorRoom {
-  /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */
-  readonly line: "reserved" | "on_demand" | "none";
-  /** True if the line has room for a text. By default, it has room for any. */
-  fits?(text: string): boolean;
-  /** True if no other part shows the scenario's title. */
-  readonly needsTitle?: boolean;
-  /** True if the headline takes the place of the line whenever there is nothing to narrate. */
-  readonly yieldsToHeadline?: boolean;
-  /** True for a figure, which ends after its last caption and action. */
-  readonly ends?: boolean;
-}
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions" | "time">;
 

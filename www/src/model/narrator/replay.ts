@@ -1,8 +1,8 @@
 /** Shows an answered request again. It plays a copy of the run, so the run, its link and the host notice nothing. */
 import type { CommandView, Notice, TraceEvent } from "../../../pkg/raftarium.js";
 import type { Payload } from "../../base/wasm/match.js";
-import type { Frame } from "../run/session.js";
 import { goOn } from "../world/copies.js";
+import type { Frame } from "../world/frame.js";
 import { withRecent } from "../world/recent-notices.js";
 import { RunningWorld } from "../world/running-world.js";
 import { FIRST_SPEED } from "../world/speed.js";

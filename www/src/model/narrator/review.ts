@@ -1,10 +1,9 @@
 /** Walks back through the sentences that were narrated, and forward again, as through slides. */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { captionsAt } from "../state/captions.js";
-import type { When } from "../state/events.js";
 import type { State } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
-import type { RunningWorld } from "../world/running-world.js";
+import type { RunningWorld, When } from "../world/running-world.js";
 import type { NarratorFlow } from "./flow.js";
 import { lastChange } from "./last-change.js";
 import type { Topics } from "./notes.js";

@@ -1,8 +1,8 @@
 /** The flow of “Step forward” while the narrator is on. It plays one sentence, and pauses at its end. */
 
 import type { Step } from "../run/pace.js";
-import type { Frame } from "../run/session.js";
 import type { Uses } from "../time/modules.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 import type { NarratorFlow } from "./flow.js";
 

@@ -2,9 +2,9 @@
 import type { Notice, Simulation } from "../../../pkg/raftarium.js";
 import { isAlarming, isMilestone } from "../../base/text/events/notices.js";
 import type { Flow } from "../run/pace.js";
-import type { Frame } from "../run/session.js";
 import { captionsAt } from "../state/captions.js";
 import type { Uses } from "../time/modules.js";
+import type { Frame } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { Hurry } from "./hurry.js";
 import { actionGoal, captionGoal, electionTimeoutUs } from "./plot.js";

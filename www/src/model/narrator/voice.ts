@@ -6,7 +6,7 @@ import { readingMs } from "../../base/text/reading.js";
 import { joined, say } from "../../base/text/say.js";
 import type { Uses } from "../time/modules.js";
 import { counterOf, holdsTime, isStressed, type Line } from "./line.js";
-import type { NarratorRoom } from "./narrator.js";
+import type { NarratorRoom } from "./room.js";
 import { isRecount } from "./sentence-queue.js";
 import { outcomeText } from "./sentences.js";
 

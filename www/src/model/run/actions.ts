@@ -9,14 +9,15 @@ import { CoreError, errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { plain } from "../../base/wasm/load.js";
 import { activityIn, type By, type CameOfIt, type Did } from "../state/activity.js";
 import { failureOf } from "../state/events.js";
-import type { Uses } from "../time/modules.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { isSetting } from "../world/settings.js";
+import type { Basics } from "./live.js";
+import type { Session } from "./session.js";
 
 /** A press waits for a seek that has at most this many events left, which take about a second. */
 const AWAITED_EVENTS_MAX = 500_000;
 
-type Needs = Uses<"store" | "live" | "status" | "session">;
+type Needs = Pick<Basics, "store" | "live" | "status"> & { readonly session: Session };
 
 export class Actions {
   /** Called before each press. The function that it returns is called afterwards. `Steps` supplies it. */

@@ -10,8 +10,7 @@
 
 import type { Notice, SeekProgress, SeekRequest, Simulation } from "../../../pkg/raftarium.js";
 import { Due } from "../../../pkg/raftarium.js";
-import type { When } from "../state/events.js";
-import type { RunningWorld } from "../world/running-world.js";
+import type { RunningWorld, When } from "../world/running-world.js";
 import { EVENTS_BETWEEN_NOTICES } from "../world/slices.js";
 import { isSlowMotion } from "../world/speed.js";
 import type { Pace } from "./pace.js";

@@ -4,10 +4,10 @@
  */
 import type { Notice, Simulation } from "../../../pkg/raftarium.js";
 import { isAlarming } from "../../base/text/events/notices.js";
-import type { Uses } from "../time/modules.js";
+import type { Frame } from "../world/frame.js";
 import { Quiet } from "../world/quiet.js";
 import { SPEED_MAX, SPEED_MIN } from "../world/speed.js";
-import type { Frame } from "./session.js";
+import type { Basics } from "./live.js";
 
 /** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
 export interface Flow {
@@ -61,7 +61,7 @@ export type Mode =
   /** A dialog keeps time still, and only its `holder` restores the mode `before`. */
   | { readonly kind: "held"; readonly before: Mode; readonly holder: symbol };
 
-type Needs = Uses<"store" | "live" | "guide">;
+type Needs = Pick<Basics, "store" | "live" | "guide">;
 
 export class Pace {
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */

@@ -2,6 +2,7 @@
  * Passes the frames of one world to the stage, the panels and the host. Pauses the world at events
  * that the user must not miss.
  */
+
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import statusWords from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Notice, SeekProgress, View } from "../../../pkg/raftarium.js";
@@ -16,13 +17,15 @@ import { joined, say } from "../../base/text/say.js";
 import { errorText, isSimulationError } from "../../base/wasm/errors.js";
 import { tagOf } from "../../base/wasm/match.js";
 import { hasBug } from "../../base/wasm/rules.js";
-import { failureOf, type When } from "../state/events.js";
-import type { Uses } from "../time/modules.js";
-import { branchesNow } from "../time/travel.js";
+import { failureOf } from "../state/events.js";
+import { branchesNow } from "../state/time-state.js";
+import type { Frame } from "../world/frame.js";
 import { recentAfterJump, withRecent } from "../world/recent-notices.js";
-import type { RunningWorld } from "../world/running-world.js";
+import type { RunningWorld, When } from "../world/running-world.js";
 import type { FrameSink } from "./frame-loop.js";
-import type { Frame } from "./session.js";
+import type { Basics } from "./live.js";
+import type { Pace } from "./pace.js";
+import type { Display } from "./shown.js";
 import { JOURNAL_MAX } from "./shown.js";
 
 /** The interval between panel updates while the world runs. The stage is updated in every frame. */
@@ -35,7 +38,7 @@ interface Harm {
   readonly end: "has_stopped" | "is_paused";
 }
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace">;
+type Needs = Basics & { readonly display: Display; readonly pace: Pace };
 
 export class Presenter implements FrameSink {
   readonly #uses: Needs;

@@ -5,8 +5,8 @@
  * The host's event listeners run during these steps, and may open another world or remove the
  * element. The code therefore checks after each event that its world is still the current one.
  */
+
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
-import type { Notice, View } from "../../../pkg/raftarium.js";
 import { givenUp, howFar, loadingText, sourceError } from "../../base/text/failures.js";
 import { inEnglish } from "../../base/text/language.js";
 import { count } from "../../base/text/names.js";
@@ -15,30 +15,22 @@ import { CoreError, errorText, isSimulationError, NoWorldError } from "../../bas
 import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js";
 import type { By } from "../state/activity.js";
 import { type Failure, failureOf } from "../state/events.js";
-import { FIRST_SCENARIO, NO_TIME, OF_NEW_WORLD, offers } from "../state/state.js";
+import { FIRST_SCENARIO, OF_NEW_WORLD, offers } from "../state/state.js";
 import type { WordedFailure } from "../state/store.js";
-import type { Uses } from "../time/modules.js";
-import { branchesNow } from "../time/travel.js";
+import { branchesNow, NO_TIME } from "../state/time-state.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "../world/running-world.js";
 import { FrameLoop } from "./frame-loop.js";
 import { GradedSources } from "./graded.js";
+import type { Basics } from "./live.js";
+import type { Pace } from "./pace.js";
 import { Presenter } from "./presenter.js";
 import { leave, type Resident, settle } from "./residents.js";
+import type { Display } from "./shown.js";
 import { type Caller, WantedRun } from "./wanted-run.js";
 
 // Errors that a host's code catches are always in English, so that people can search for them.
 const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
 const TAKEN_OUT = "The cluster was removed from the page.";
-
-/** The state of the world in one frame. */
-export interface Frame {
-  view: View;
-  /** The messages in flight; see `in-flight.ts`. */
-  messages: Float64Array;
-  nowUs: number;
-  /** The recent notices, oldest first. The stage draws its flashes (brief animations) from them. */
-  recent: readonly Notice[];
-}
 
 interface Opener {
   /** Opens the source and seed that the host has set, and reports that to the host. */
@@ -49,7 +41,7 @@ interface Opener {
   hasFallback(): boolean;
 }
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace">;
+type Needs = Basics & { readonly display: Display; readonly pace: Pace };
 
 export class Session implements Resident {
   /** @internal */

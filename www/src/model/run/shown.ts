@@ -2,24 +2,18 @@
  * Owns the moment on screen. A part that describes the cluster reads only `Shown`, so that no two
  * parts describe different moments. A control reads the live run, because it acts on that.
  */
+
 import type { GradedRun } from "../../../pkg/raftarium.js";
 import { type JournalLine, withNotices } from "../../base/text/events/journal.js";
 import type { State } from "../state/state.js";
-import type { Uses } from "../time/modules.js";
+import type { Frame, Shown } from "../world/frame.js";
 import type { RunningWorld } from "../world/running-world.js";
-import type { Frame } from "./session.js";
+import type { Basics } from "./live.js";
 
 /** The number of notices from which the journal of another moment is built. */
 export const JOURNAL_MAX = 300;
 
-export interface Shown {
-  readonly run: RunningWorld | undefined;
-  readonly frame: Frame | undefined;
-  /** True if `run` is a copy, which plays an earlier stretch of the live run or stands at a poster's moment. */
-  readonly isCopy: boolean;
-}
-
-type Needs = Uses<"store" | "live">;
+type Needs = Pick<Basics, "store" | "live">;
 
 export class Display {
   readonly #uses: Needs;

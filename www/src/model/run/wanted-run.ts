@@ -7,8 +7,8 @@ import { NoWorldError } from "../../base/wasm/errors.js";
 import type { By } from "../state/activity.js";
 import { FIRST_SCENARIO } from "../state/state.js";
 import { englishMessage, type WordedFailure } from "../state/store.js";
-import type { Uses } from "../time/modules.js";
 import type { WorldSource } from "../world/running-world.js";
+import type { Basics } from "./live.js";
 
 const REPLACED = "Another source was set before the run began.";
 
@@ -35,7 +35,7 @@ interface Worlds {
 export class WantedRun {
   /** The seed that was asked for. */
   seed: number | undefined;
-  readonly #uses: Uses<"store" | "live">;
+  readonly #uses: Pick<Basics, "store" | "live">;
   readonly #worlds: Worlds;
   /** The source to return to. It is set from a request until its run has begun or failed. */
   #earlier: { readonly source: WorldSource } | undefined;
@@ -43,7 +43,7 @@ export class WantedRun {
   #download: symbol | undefined;
   #calls: Call[] = [];
 
-  constructor(uses: Uses<"store" | "live">, worlds: Worlds) {
+  constructor(uses: Pick<Basics, "store" | "live">, worlds: Worlds) {
     this.#uses = uses;
     this.#worlds = worlds;
   }

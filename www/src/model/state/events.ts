@@ -3,9 +3,11 @@
  * element, open another world, or trigger the same event again. Such recursion is cut off at a
  * fixed depth.
  */
+
 import type { Notice, Recording, Simulation } from "../../../pkg/raftarium.js";
 import { CoreError, errorText, isSimulationError, NoWorldError } from "../../base/wasm/errors.js";
 import type { Subject } from "../../picture/scene/subject.js";
+import type { When } from "../world/running-world.js";
 import type { Activity } from "./activity.js";
 
 /** The details of a failure, as reported to the host. */
@@ -68,12 +70,6 @@ export interface Solved {
   points: number;
   /** The maximum points, which a student earns by solving all graded tasks of the exercise. */
   points_max: number;
-}
-
-/** A moment of a run. */
-export interface When {
-  events: number;
-  at_us: number;
 }
 
 export interface RaftClusterEventMap {

@@ -2,35 +2,23 @@
  * The state that all parts of the element render. This module does not depend on elements or on
  * Lit.
  */
+
 import type { GradedRun, Recording, ReplicaDetail, ShippedTitle } from "../../../pkg/raftarium.js";
 import type { JournalLine } from "../../base/text/events/journal.js";
 import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
-import type { Instruments } from "../controller.js";
-import type { Line } from "../narrator/line.js";
-import type { Told } from "../narrator/told.js";
-import type { Frame } from "../run/session.js";
-import type { Shown } from "../run/shown.js";
-import type { TimeState } from "../time/travel.js";
+import type { Frame, Shown } from "../world/frame.js";
 import type { RunningWorld, WorldSource } from "../world/running-world.js";
 import type { SharedRun } from "./shared-run.js";
 import type { Status } from "./status.js";
+import type { TimeState } from "./time-state.js";
+import { NO_TIME } from "./time-state.js";
 
 /** The scenario that runs by default. */
 export const FIRST_SCENARIO = "first-election";
 /** The scenario for labs that were written for RaftScope. Students count on its puts never being retried. */
 export const RAFTSCOPE = "raftscope";
-
-/** The timeline's state before there is a world. */
-export const NO_TIME: TimeState = {
-  branches: undefined,
-  seeking: undefined,
-  picked: undefined,
-  span: undefined,
-  markKind: "election",
-  comparison: undefined,
-};
 
 /** The arrangements of the stage. */
 export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;
@@ -46,6 +34,14 @@ export type Instrument = (typeof LAB_TABS | typeof LAB_STAGE_MODES)[number];
 export function isInstrument(name: string): name is Instrument {
   return [...LAB_TABS, ...LAB_STAGE_MODES].includes(name as Instrument);
 }
+
+/** The entry point to the laboratory's instruments. It first fetches the code that it needs. */
+export interface Instruments {
+  /** Opens the “Search” tab, with the displayed moment as the starting point. */
+  search(mode: SearchMode): void;
+}
+
+export type SearchMode = "break" | "goal" | "certainty";
 
 /** The instruments that let time run. */
 const TIMED: readonly string[] = ["search", "comparison"] satisfies Instrument[];
@@ -98,8 +94,8 @@ export interface EventFilter {
 }
 
 /**
- * All the state that the element displays. Each change replaces it with a new object. A feature may
- * declare further optional fields, which the model only carries.
+ * All the state that the element displays. Each change replaces it with a new object. The narrator and
+ * the features declare further optional fields beside their types.
  */
 export interface State extends TimeState {
   /** The replicas' names in the story that this cluster continues. Only the canvas shows them. @internal */
@@ -126,16 +122,12 @@ export interface State extends TimeState {
   readonly sharedRun?: SharedRun | undefined;
   /** The graded run of a test, if the live run was opened as one. `shownGraded` says whether it still is. @internal */
   readonly graded?: GradedRun | undefined;
-  /** The narrator's line. @internal */
-  readonly line?: Line | undefined;
   /** True while `shown` is the poster's moment, and the live run waits at its start. @internal */
   readonly showsPoster?: boolean;
   /** The text of the live region. @internal */
   readonly spoken?: string | undefined;
   /** True if a host's speed or the help has turned this element's narrator off, until the reader uses the switch. @internal */
   readonly isNarratorOff?: boolean;
-  /** The facts that the narrator has shown on this branch, oldest first. @internal */
-  readonly told?: readonly Told[] | undefined;
   readonly playing: boolean;
   /** The ratio of virtual time to wall time. */
   readonly speed: number;

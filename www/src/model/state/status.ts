@@ -1,5 +1,5 @@
 /** Owns the status line: which sentence it holds, and for how long. */
-import type { Frame } from "../run/session.js";
+import type { Frame } from "../world/frame.js";
 import type { Store } from "./store.js";
 
 /** No sentence stays longer than this while the world plays. */

@@ -4,7 +4,7 @@
  */
 import type { Notice } from "../../../pkg/raftarium.js";
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
-import type { Frame } from "../run/session.js";
+import type { Frame } from "../world/frame.js";
 import type { Platform } from "../world/platform.js";
 import type { By } from "./activity.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";

@@ -1,15 +1,7 @@
-import type {
-  Branches,
-  BranchView,
-  Comparison,
-  MarkKind,
-  SeekProgress,
-  SeekRequest,
-  Simulation,
-} from "../../../pkg/raftarium.js";
-import type { NamedBranch } from "../../base/text/branches.js";
+import type { MarkKind, SeekRequest, Simulation } from "../../../pkg/raftarium.js";
 import { type Span, wholeRun, zoomed } from "../../picture/canvas/time-scale.js";
 import { narrationNow } from "../state/captions.js";
+import { branchesNow, type TimeState } from "../state/time-state.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
 import type { Uses } from "./modules.js";
@@ -23,31 +15,6 @@ const HEAVY_EVENTS = 2_000_000;
 /** The limits, in virtual time and in events, on how far `onTo` searches ahead. */
 const AHEAD_US = 3_000_000;
 const AHEAD_EVENTS = 5000;
-
-/** The state of a comparison between two branches. */
-export interface ComparisonState {
-  readonly a: number;
-  readonly b: number;
-  /** The progress of replaying both branches: the number of events done, and the number left. */
-  readonly replayed: number;
-  readonly left: number;
-  readonly result: Comparison | undefined;
-}
-
-/** The part of the controller's state that concerns the timeline. */
-export interface TimeState {
-  /** The branches and the displayed moment, or `undefined` if there is no world yet. */
-  readonly branches: Branches | undefined;
-  /** The progress of the current seek, if any. */
-  readonly seeking: SeekProgress | undefined;
-  /** The branch that is selected in the tree. `undefined` means the displayed branch. */
-  readonly picked: number | undefined;
-  /** The part of the run that the scrubber shows. `undefined` means the whole run. */
-  readonly span: Span | undefined;
-  /** The kind of mark that “next” and “previous” jump to. */
-  readonly markKind: MarkKind;
-  readonly comparison: ComparisonState | undefined;
-}
 
 type Needs = Uses<"store" | "live" | "pace" | "actions">;
 
@@ -309,27 +276,4 @@ export class TimeTravel {
   closeComparison(): void {
     this.#uses.store.set({ comparison: undefined });
   }
-}
-
-/**
- * Returns up-to-date values for the state's `branches` and `picked`, without changing the state.
- * `branches` is `undefined` without a world, and `picked` is `undefined` if the displayed branch
- * has changed.
- */
-export function branchesNow(
-  run: RunningWorld | undefined,
-  before: TimeState,
-): Pick<TimeState, "branches" | "picked"> {
-  const found = run?.look((world) => world.branches());
-  const named = (branch: BranchView): NamedBranch => {
-    const { id, left_at, first_action: action } = branch;
-    // The first branch is not named after an action.
-    const isNamed = action && id > 0;
-    return isNamed
-      ? { ...branch, firstMessage: run?.messageOf({ after_events: left_at.events, action }, id) }
-      : branch;
-  };
-  const branches = found && { ...found, branches: found.branches.map(named) };
-  const same = branches?.shown === before.branches?.shown;
-  return { branches, picked: same ? before.picked : undefined };
 }

@@ -9,7 +9,7 @@ import { isAlarming, isMilestone } from "../../base/text/events/notices.js";
 import { lastEntryOf } from "../../base/wasm/logs.js";
 import { canWin, isCampaigning } from "../../base/wasm/reach.js";
 import { hasBug } from "../../base/wasm/rules.js";
-import type { Frame } from "../run/session.js";
+import type { Frame } from "./frame.js";
 import { isFollowable } from "./speed.js";
 
 /** The wall time after which the flashes of a change have faded. */

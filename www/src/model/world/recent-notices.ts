@@ -4,8 +4,8 @@
  * the core.
  */
 import type { Notice, SeekProgress, Simulation } from "../../../pkg/raftarium.js";
-import type { Frame } from "../run/session.js";
 import { FREQUENT_US_MAX, isRare, RARE_US_MAX } from "./flash-kinds.js";
+import type { Frame } from "./frame.js";
 import type { RunningWorld } from "./running-world.js";
 
 /** The number of journal notices that are searched for rare events. */

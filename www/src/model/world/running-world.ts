@@ -26,7 +26,6 @@ import {
   plain,
 } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { When } from "../state/events.js";
 import { playedTo } from "./copies.js";
 import { DetailCache } from "./detail-cache.js";
 import type { Clock } from "./platform.js";
@@ -76,6 +75,12 @@ const CORE_FAILED = "The simulator failed. The run is about to be replayed: wait
  * link, or JSON text, such as that of a scenario or a recording.
  */
 export type WorldSource = string | Scenario | Recording;
+
+/** A moment of a run. */
+export interface When {
+  events: number;
+  at_us: number;
+}
 
 /** The data needed to restore a world at a given moment, with all its branches. */
 export interface Checkpoint {

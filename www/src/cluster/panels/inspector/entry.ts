@@ -4,7 +4,7 @@ import words from "../../../../../src/text/en/inspector.json" with { type: "json
 import { holdersText } from "../../../base/text/entries.js";
 import { clientName, entryText, replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
-import type { Frame } from "../../../model/run/session.js";
+import type { Frame } from "../../../model/world/frame.js";
 import type { RunningWorld } from "../../../model/world/running-world.js";
 import { fact } from "./facts.js";
 

@@ -20,7 +20,7 @@ import { readMessages } from "../../../base/wasm/in-flight.js";
 import { configurationOf, halvesOf, isJoint } from "../../../base/wasm/membership.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { furtherBugs } from "../../../base/wasm/rules.js";
-import type { Frame } from "../../../model/run/session.js";
+import type { Frame } from "../../../model/world/frame.js";
 import type { RunningWorld } from "../../../model/world/running-world.js";
 
 /** A line of a list of facts: a name and its value. */

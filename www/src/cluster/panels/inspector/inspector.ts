@@ -8,8 +8,8 @@ import type { MessageDetail, ReplicaDetail, View } from "../../../../pkg/raftari
 import { entryThatMatters } from "../../../base/wasm/committed.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { COMMANDS } from "../../../model/commands.js";
-import type { Frame } from "../../../model/run/session.js";
 import { shownGraded } from "../../../model/run/shown.js";
+import type { Frame } from "../../../model/world/frame.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import { sameSubject } from "../../../picture/scene/subject.js";
 import { courseJson, courseJsonStyle, messageLike } from "../../controls/course-json.js";

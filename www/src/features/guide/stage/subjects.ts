@@ -1,8 +1,8 @@
 /** Adds to a scene what only lessons draw: read indexes, the times of reads, leases, and the contents of snapshots. */
 import type { Pane } from "../../../../pkg/raftarium.js";
 import { currentLanguage } from "../../../base/text/language.js";
-import type { Frame } from "../../../model/run/session.js";
 import type { DetailCache } from "../../../model/world/detail-cache.js";
+import type { Frame } from "../../../model/world/frame.js";
 import type { Message, Scene } from "../../../picture/scene/scene.js";
 import { leaseHistory, leasesAt } from "./leases.js";
 import { readIndexIn, readTimesIn } from "./reads.js";

@@ -5,7 +5,7 @@ import { joined } from "../../../base/text/say.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { panel } from "../../../cluster/ui/styles/panel.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import type { SearchMode } from "../../../model/controller.js";
+import type { SearchMode } from "../../../model/state/state.js";
 import { certaintyForm, certaintyResult, certaintyVerdict } from "./certainty.js";
 import { breakForm, faultChoices, goalForm } from "./forms.js";
 import { HuntPart } from "./hunt-part.js";
