@@ -21,12 +21,13 @@ function allImports(): Import[] {
     });
 }
 
-/** Returns one import for each step of a cycle among the folders and files that are `depth` levels below `src`. */
-function cyclicImports(imports: readonly Import[], depth: number): string[] {
+/** Returns the cycles among the folders and files that are `depth` levels below `src`, with one import for each step. */
+function cycles(imports: readonly Import[], depth: number) {
   const partOf = (path: string) =>
     path
       .replace(/\.[jt]s$/, "")
-      .split("/", depth)
+      .split("/")
+      .slice(0, depth)
       .join("/");
   const uses = new Map<string, Map<string, string>>();
   for (const [file, path] of imports) {
@@ -42,10 +43,45 @@ function cyclicImports(imports: readonly Import[], depth: number): string[] {
     }
     return reached;
   };
-  return [...uses].flatMap(([from, used]) =>
-    [...used].filter(([to]) => reachedFrom(to).has(from)).map(([, example]) => example),
-  );
+  const reached = new Map([...uses.keys()].map((part) => [part, reachedFrom(part)]));
+  return [...uses].map(([from, used]) => {
+    const leadsBack = (part: string) => reached.get(part)?.has(from);
+    const steps = [...used].filter(([to]) => leadsBack(to)).map(([, example]) => example);
+    return { parts: [...(reached.get(from) ?? [])].filter(leadsBack), steps };
+  });
 }
+
+function cyclicImports(imports: readonly Import[], depth: number): string[] {
+  return cycles(imports, depth).flatMap(({ steps }) => steps);
+}
+
+function modelImports(): Import[] {
+  return allImports().filter((ends) => ends.every((path) => path.startsWith("model/")));
+}
+
+/** The model's folders and top files, from the bottom up. */
+const MODEL = [
+  "world",
+  "state",
+  "run",
+  "time",
+  "narrator",
+  "input",
+  "controller",
+  "commands",
+  "demonstrations",
+  "describe",
+];
+
+test("the model can be read from the bottom up, and no circle of its files has more than eight", () => {
+  const floorOf = (path: string) => MODEL.indexOf(path.split(/[/.]/)[1] ?? "");
+  const imports = modelImports();
+  expect(imports.filter(([from, to]) => floorOf(to) < 0 || floorOf(from) < floorOf(to))).toEqual(
+    [],
+  );
+  const sizes = cycles(imports, Infinity).map(({ parts }) => parts.length);
+  expect(Math.max(...sizes)).toBeLessThanOrEqual(8);
+});
 
 test("neither the layers nor their folders import each other in a cycle", () => {
   const imports = allImports();

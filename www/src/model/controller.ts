@@ -5,7 +5,7 @@
  */
 
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import type { Action, Answer, Intervention, Operation, ReadMode } from "../../pkg/raftarium.js";
+import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
 import { runSummary } from "../base/text/run-summary.js";
 import { isLink } from "../base/wasm/load.js";
 import type { Subject } from "../picture/scene/subject.js";
@@ -17,12 +17,16 @@ import { Steps } from "./input/steps.js";
 import { undoLastPress } from "./input/undo.js";
 import { Narrator } from "./narrator/narrator.js";
 import { Actions } from "./run/actions.js";
+import { Calls } from "./run/calls.js";
 import type { FrameLoop } from "./run/frame-loop.js";
+import type { Host } from "./run/host.js";
 import type { GuideListener, Live } from "./run/live.js";
 import { Pace } from "./run/pace.js";
 import { Session } from "./run/session.js";
 import { Display } from "./run/shown.js";
+import { WantedRun } from "./run/wanted-run.js";
 import type { By } from "./state/activity.js";
+import type { Opening } from "./state/opening.js";
 import type { Instruments } from "./state/state.js";
 import {
   type EventFilter,
@@ -48,6 +52,9 @@ import { FIRST_SPEED } from "./world/speed.js";
 /** The controller of one element. `apply` is its only method that throws. */
 export class Controller extends Store {
   readonly session: Session;
+  readonly wanted: WantedRun;
+  /** @internal */
+  readonly host: Host;
   /** Navigates between moments and branches. */
   readonly time: TimeTravel;
   readonly sharing: Sharing;
@@ -56,8 +63,6 @@ export class Controller extends Store {
   readonly ask: (operation: Operation, reads?: ReadMode, by?: By) => Promise<Answer>;
   /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
   guide: GuideListener | undefined;
-  /** The actions of the figure that the dialog “Embed” is revising. @internal */
-  revisedActions: readonly Intervention[] = [];
   /** @internal */
   readonly pace: Pace;
   /** @internal */
@@ -68,33 +73,33 @@ export class Controller extends Store {
   readonly requests: Requests;
   /** @internal */
   readonly poster: Poster;
-  /** True if the element keeps its panels and branches under the button “Explain”. @internal */
-  hasExplain = false;
-  /** True on our own site, where the element fills the window. @internal */
-  fillsWindow = false;
   readonly #live: Live = { run: undefined, loop: undefined, frame: undefined };
   readonly #status: StatusLine;
   readonly #display: Display;
   readonly #actions: Actions;
   readonly #selection: Selection;
 
-  constructor(host: EventTarget, platform: Platform) {
-    super(host, platform, stateAtFirst(!platform.prefersStillness(), FIRST_SPEED));
+  constructor(target: EventTarget, platform: Platform, host: Host) {
+    super(target, platform, stateAtFirst(!platform.prefersStillness(), FIRST_SPEED));
     const store = this as Store;
     const live = this.#live;
     const guide = () => this.guide;
     const status = new StatusLine(store);
     const display = new Display({ store, live });
     const pace = new Pace({ store, live, guide });
+    const calls = new Calls();
     const session = new Session(
-      { store, live, guide, status, display, pace },
+      { store, live, guide, status, display, pace, calls },
+      () => this.wanted,
+    );
+    const wanted = new WantedRun(
+      { store, live, host, calls, session },
       {
-        reopen: (source, seed) => this.#open(source, seed, "host"),
-        opened: (source) => this.showOpened(source),
-        hasFallback: () => this.fillsWindow,
+        opened: (opening, by) => this.#opened(opening, by),
+        failed: (opening, by) => this.#failed(opening, by),
       },
     );
-    const actions = new Actions({ store, live, status, session }, (action, by) => {
+    const actions = new Actions({ store, live, status, session, wanted }, (action, by) => {
       this.narrator.acted(by);
       if (by === "person") {
         this.requests.form?.acted(action);
@@ -103,22 +108,35 @@ export class Controller extends Store {
     });
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
-    const poster = new Poster({ store, live, display, time });
+    const poster = new Poster({ store, host, live, display, time });
     this.#status = status;
     this.#display = display;
     this.pace = pace;
+    this.host = host;
     this.session = session;
+    this.wanted = wanted;
     this.#actions = actions;
     this.time = time;
     this.narrator = narrator;
     this.poster = poster;
     this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
-    this.requests = new Requests({ store, live, guide, status, session, actions, narrator });
+    this.requests = new Requests({
+      store,
+      live,
+      guide,
+      status,
+      session,
+      wanted,
+      actions,
+      narrator,
+    });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace, poster });
-    this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
+    this.sharing = new Sharing({ store, host, live, status, pace, time }, () =>
+      this.showPanel("docked"),
+    );
     this.logs = new LogScroller({ store, live });
-    announceNewBranches({ store, status }, () => this.hasExplain);
+    announceNewBranches({ store, status });
   }
 
   /** The run and the frame on the canvas, which may be those of a replay or a poster. @internal */
@@ -140,6 +158,11 @@ export class Controller extends Store {
     return this.#live.frame;
   }
 
+  /** True on our own site, where the element fills the window. @internal */
+  get fillsWindow(): boolean {
+    return this.state.fillsWindow ?? false;
+  }
+
   /** True on our own site until the user's first request. “Put” is then the stressed button, and not “Play”. @internal */
   get stressesPut(): boolean {
     return this.fillsWindow && !this.state.hasRequested && !this.run?.scenario.by_hand;
@@ -159,10 +182,12 @@ export class Controller extends Store {
     return this.pace.speed;
   }
 
-  set speed(speed: number) {
-    this.pace.speed = speed;
-    // The user's own controls set the pace's speed directly.
-    if (speed > 0) {
+  /** Sets the host's speed, which turns the narrator off. The user's own controls set the pace's speed directly. */
+  set speed(speed: number | null | undefined) {
+    this.pace.speed = speed ?? undefined;
+    if (speed === null || speed === undefined) {
+      this.narrator.turnOn();
+    } else if (speed > 0) {
       this.narrator.turnOff();
     }
   }
@@ -243,7 +268,7 @@ export class Controller extends Store {
   undo(): void {
     const { time, narrator } = this;
     const uses = { store: this, live: this.#live, status: this.#status, actions: this.#actions };
-    undoLastPress({ ...uses, time, narrator }, this.revisedActions);
+    undoLastPress({ ...uses, time, narrator }, this.state.revisedActions ?? []);
   }
 
   // --- selection ---
@@ -329,16 +354,16 @@ export class Controller extends Store {
 
   set source(source: WorldSource | null | undefined) {
     this.poster.renew();
-    this.session.wanted.request(source ?? FIRST_SCENARIO, this.session.wanted.seed);
+    this.wanted.request({ source: source ?? FIRST_SCENARIO }, this.wanted.seed);
   }
 
   /** The seed in use. Setting it restarts the cluster. */
   get seed(): number | undefined {
-    return this.run?.seed ?? this.session.wanted.seed;
+    return this.run?.seed ?? this.wanted.seed;
   }
 
   set seed(seed: number | null | undefined) {
-    this.session.setSeed(seed ?? undefined);
+    this.wanted.requestSeed(seed ?? undefined);
   }
 
   /**
@@ -348,34 +373,34 @@ export class Controller extends Store {
    */
   open(source: WorldSource, seed?: number, by: By = "person"): boolean {
     this.poster.end();
-    return this.#open(source, seed, by);
+    return this.wanted.open({ source }, seed, by);
+  }
+
+  /** Opens the source in a file like `open`. An error names the file. @internal */
+  openFile(file: string, source: WorldSource, by: By = "person"): boolean {
+    this.poster.end();
+    return this.wanted.open({ source, file }, undefined, by);
   }
 
   /** Starts again with another seed. The actions of a recording fit only its own seed, so they are left behind. @internal */
   openWithSeed(seed: number): void {
-    const { run, source } = this;
-    const isRefused = !this.session.graded.includes(source) && this.session.refusalOf(source, seed);
-    this.open(run && isRefused ? run.scenario : source, seed);
+    const { run, source, wanted } = this;
+    const isRecording = wanted.errorIn(source, seed) && !wanted.errorIn(source, undefined);
+    this.open(run && isRecording ? run.scenario : source, seed);
   }
 
-  #open(source: WorldSource, seed: number | undefined, by: By): boolean {
-    if (!this.session.canOpen) {
-      this.session.wanted.request(source, seed);
-      return true;
-    }
-    const opened = this.session.open(source, seed);
-    // A test is opened again after its grading, and is reported then.
-    if (this.session.graded.isGrading(source)) {
-      return opened;
-    }
-    const chooser = this.fillsWindow ? "person" : by;
-    if (opened) {
-      this.narrator.opened(chooser);
+  #opened({ source }: Opening, by: By | undefined): void {
+    this.#showOpened(source);
+    if (by) {
+      this.narrator.opened(this.fillsWindow ? "person" : by);
       this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
-    } else if (chooser === "person" && this.session.file?.text === source) {
+    }
+  }
+
+  #failed({ file }: Opening, by: By | undefined): void {
+    if (file !== undefined && (by === "person" || this.fillsWindow)) {
       closeAtNextAction(this);
     }
-    return opened;
   }
 
   // --- display ---
@@ -395,15 +420,11 @@ export class Controller extends Store {
     this.#status.endHint();
   }
 
-  get saidMs(): number {
-    return this.#status.sinceMs;
-  }
-
   /**
    * Sets up the display for a world that was just created from `source`. A link's own display
    * settings are applied. Any other source that opens in the middle of a run is paused.
    */
-  showOpened(source: WorldSource): void {
+  #showOpened(source: WorldSource): void {
     const actions = this.run?.openedActions ?? [];
     const isShared =
       this.fillsWindow && actions.length > 0 && typeof source === "string" && isLink(source);

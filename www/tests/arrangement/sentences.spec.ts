@@ -14,7 +14,7 @@ const PUT = { put: { key: "x", value: "3" } };
 function embed(lab: Laboratory, controls: Controls): void {
   const { controller } = lab;
   const parts = partsIn(null, controls);
-  controller.narrator.room = narratorRoom({ controls, parts, width: "column", fillsWindow: false });
+  controller.set({ room: narratorRoom({ controls, parts, width: "column", fillsWindow: false }) });
   // A host's speed turns the narrator off, so the steps move by events.
   controller.speed = 0.1;
   lab.goTo(500_000);

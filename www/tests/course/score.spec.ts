@@ -1,10 +1,10 @@
 /** The numbers and the verdict of a test's graded run, and the course's files in a cluster without a score. */
-import { graderFor } from "../../src/app/element/grader.js";
-import { Downloads } from "../../src/app/element/parts/downloads.js";
+
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { openFile } from "../../src/cluster/controls/scenario-file.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftScore } from "../../src/features/course/raft-score.js";
+import { testResolver } from "../../src/features/course/resolver.js";
 import { expect } from "../cluster.js";
 import { Laboratory } from "../laboratory/model.js";
 import { listenersIn, textIn, textsIn } from "../rendered.js";
@@ -18,8 +18,7 @@ class Scored extends Laboratory {
   static async start(source: string, seed?: number): Promise<Scored> {
     const scored = new Scored();
     const { controller } = scored;
-    const downloads = new Downloads(new EventTarget() as HTMLElement, controller, false);
-    controller.session.graded.grader = graderFor({ parts: "score" }, controller, downloads);
+    controller.host.resolve = testResolver(controller, () => true);
     controller.pause();
     controller.source = source;
     controller.seed = seed;
@@ -124,6 +123,55 @@ test("a test ignores a bad seed", async ({ lab: _ }) => {
     expect(scored.status).toContain("simple-reads, seed 1");
     expect(scored.controller.state.failure).toContain("seed");
   }
+});
+
+test("a test's speed holds for its run alone, and yields to any choice", async ({ lab: _ }) => {
+  using scored = await Scored.start(JSON.stringify(SHORT));
+  const { controller } = scored;
+  const speedOf = (source: string) => controller.open(source) && controller.speed;
+  expect([controller.speed, speedOf("failover")]).toEqual([1, 0.1]);
+  // This choice equals the default.
+  controller.speed = 0.1;
+  expect([speedOf(JSON.stringify(SHORT)), controller.narrator.isOn]).toEqual([0.1, false]);
+  controller.speed = null;
+  expect([controller.speed, speedOf("failover"), controller.narrator.isOn]).toEqual([1, 0.1, true]);
+  controller.pace.speed = 0.5;
+  expect([speedOf(JSON.stringify(SHORT)), speedOf("failover")]).toEqual([0.5, 0.5]);
+});
+
+test("a grading stops for another source and at the tag's removal, and begins again when the tag is back", async ({
+  lab: _,
+}) => {
+  using scored = await Scored.start("failover");
+  const { controller } = scored;
+  const { resolve } = controller.host;
+  const results: unknown[] = [];
+  controller.host.resolve = (...given) => {
+    const result = resolve(...given);
+    results.push(result);
+    return result;
+  };
+  // Without its majority, this test takes many slices.
+  const kills = [3, 8].map((time) => ({ type: "kill_leader", time }));
+  const long = JSON.stringify({ lifetime: 300, replicas: 3, requests: 5000, events: kills });
+
+  controller.open(long);
+  controller.open("partition");
+  expect(await results[0]).toHaveProperty("refusal");
+  expect([controller.source, controller.speed]).toEqual(["partition", 0.1]);
+
+  controller.open(long);
+  controller.session.detach();
+  expect(await results[2]).toHaveProperty("refusal");
+
+  controller.source = JSON.stringify(SHORT);
+  for (const _move of [1, 2]) {
+    controller.session.detach();
+    controller.session.attach();
+    await controller.session.wake();
+  }
+  await expect.poll(() => controller.state.opening?.graded, { intervals: [20] }).toBeDefined();
+  expect(controller.state.failure).toBeUndefined();
 });
 
 test("a test file and a recording are opened like a scenario", async ({ lab }) => {

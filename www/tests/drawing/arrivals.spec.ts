@@ -61,7 +61,7 @@ test("messages that arrive together each get their caption, in either order", ({
 
 test("“Play” follows an awaited heartbeat slowly, and shows it under its caption", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   controller.pace.speed = FIRST_SPEED;
   lab.open("heartbeats");
   COMMANDS.play.run(controller);

@@ -121,7 +121,7 @@ test("the first put repeats at most 250 moments, and takes no longer for that", 
 test("a cluster gets no frame while it is paused, at rest or hidden", ({ lab }) => {
   const { controller } = lab;
   const screen = new Screen(lab);
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   lab.open("failover");
   screen.pass(1);
   expect(screen.pass(5), "paused").toHaveLength(0);

@@ -54,11 +54,11 @@ export function tagsIn(...pages: string[]): Tag[] {
 /** Opens a figure without playing it, and returns its poster. */
 export function posterOf(lab: Laboratory, { name, posterUs, parts }: Tag): Stop {
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   controller.pause();
-  controller.poster.chosenUs = () => posterUs;
+  controller.host.posterUs = () => posterUs;
   controller.poster.renew();
-  controller.session.open(name, undefined);
+  controller.wanted.open({ source: name }, undefined);
   lab.drawFrame();
   return stopOf(lab, parts);
 }
@@ -72,7 +72,7 @@ export function stopsOf(
 ): Stop[] {
   const { controller } = lab;
   const overwrites = new Overwrites();
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   controller.pace.speed = speed;
   lab.open(source);
   const stops: Stop[] = [];

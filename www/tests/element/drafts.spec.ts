@@ -24,7 +24,7 @@ class Author extends Driver {
 
   constructor(source: string) {
     super();
-    this.controller.session.open(source, undefined);
+    this.controller.wanted.open({ source: source }, undefined);
   }
 
   get draft(): Draft {
@@ -281,7 +281,7 @@ test("“Undo” of a trial brings a pasted figure back, and no other run", () =
 /** Steps through a scenario as a figure, and returns the moment of each caption's stop. */
 function stopsOf(author: Author, count: number): number[] {
   const { controller } = author;
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   controller.pace.speed = FIRST_SPEED;
   author.goTo(0);
   return Array.from({ length: count }, (_, step) => {

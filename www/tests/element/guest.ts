@@ -4,7 +4,7 @@ import { CORE } from "../../src/base/wasm/load.js";
 import { Controller } from "../../src/model/controller.js";
 import type { Failure, RaftClusterEventMap } from "../../src/model/state/events.js";
 import { expect } from "../cluster.js";
-import { type Driver, FRAMES_MAX } from "../driver.js";
+import { bareHost, type Driver, FRAMES_MAX } from "../driver.js";
 import { test as base } from "../laboratory/model.js";
 
 type EventName = keyof RaftClusterEventMap;
@@ -19,7 +19,7 @@ export class Guest extends EventTarget {
   constructor(driver: Driver) {
     super();
     this.#driver = driver;
-    this.controller = new Controller(this, driver.controller.platform);
+    this.controller = new Controller(this, driver.controller.platform, bareHost());
     this.addEventListener("raft-error", (event) => {
       this.failures.push((event as CustomEvent<Failure>).detail);
     });

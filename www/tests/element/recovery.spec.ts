@@ -91,7 +91,7 @@ test("a trap while another scenario is opened costs nothing", ALONE, ({ lab }) =
 test("two on a page share the fault, and both recover", ALONE, ({ lab: first }) => {
   const second = new Laboratory();
   second.controller.pause();
-  second.controller.session.open("{}", 8);
+  second.controller.wanted.open({ source: "{}" }, 8);
   second.apply({ crash: { replica: 2 } });
   const { events } = second.view;
 

@@ -22,7 +22,7 @@ export class Author extends Laboratory {
 
   constructor(figure: Attributes | string) {
     super();
-    this.controller.session.open("{}", 1);
+    this.controller.wanted.open({ source: "{}" }, 1);
     const text = typeof figure === "string" ? figure : `player.html?${new URLSearchParams(figure)}`;
     expect(revise(this.controller, text)).toMatchObject({ isOpen: true });
   }

@@ -31,10 +31,10 @@ function galleryTags(): Attributes[] {
 function presented(source: WorldSource, poster?: string) {
   const lab = new Laboratory();
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", needsTitle: true, ends: true };
-  controller.poster.chosenUs = () => posterUsIn(poster);
+  controller.set({ room: { line: "reserved", needsTitle: true, ends: true } });
+  controller.host.posterUs = () => posterUsIn(poster);
   controller.pause();
-  controller.session.open(source, undefined);
+  controller.wanted.open({ source: source }, undefined);
   const look = () => {
     const { shown, line } = controller.state;
     const messages = shown.run?.look((world) => readMessages(world.messages(), 100));

@@ -4,8 +4,19 @@ import { generator } from "../wide.js";
 export const PROPERTIES = ["scenario", "link", "src"] as const;
 export type Property = (typeof PROPERTIES)[number];
 
+/** A test is graded before it begins, and a lesson needs the guide. Neither takes its title from the command. */
+const KINDS = ["run", "run", "test", "lesson"] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** The facts about the sources that the model does not name itself. */
+export interface Known {
+  defaultTitle: string;
+  testTitle: string;
+  lesson: { title: string; seed: number };
+}
+
 export type Command =
-  | { do: "set"; property: Property; title: string; isGood: boolean }
+  | { do: "set"; property: Property; kind: Kind; title: string; isGood: boolean }
   | { do: "clear"; property: Property; value: "" | null | undefined }
   | { do: "seed"; seed: number }
   | { do: "put" | "apply" | "attempt"; key: string }
@@ -38,6 +49,8 @@ interface Run {
   title: string;
   isGood: boolean;
   isFile: boolean;
+  /** A lesson opens with its own seed. */
+  seed?: number;
   calls: Command[];
 }
 
@@ -46,7 +59,7 @@ export const FIRST_SEED = 1;
 
 export class Model {
   readonly #draw: (limit: number) => number;
-  readonly #defaultTitle: string;
+  readonly #known: Known;
   #names = 0;
   #seed = FIRST_SEED;
   #property: Property | undefined;
@@ -55,10 +68,10 @@ export class Model {
   readonly #counts = { runs: 0, failures: 0, refused: 0 };
   readonly #rejected: string[] = [];
 
-  constructor(seed: number, defaultTitle: string) {
+  constructor(seed: number, known: Known) {
     this.#draw = generator(Math.imul(seed, 2_654_435_769));
-    this.#defaultTitle = defaultTitle;
-    this.#want(defaultTitle);
+    this.#known = known;
+    this.#want(known.defaultTitle);
   }
 
   nextBatch(): Batch {
@@ -82,7 +95,11 @@ export class Model {
     const pick = <T>(all: readonly T[]) => all[this.#draw(all.length)] as T;
     const name = `n${++this.#names}`;
     const property = pick(PROPERTIES);
-    const set: Command = { do: "set", property, title: name, isGood: this.#draw(3) > 0 };
+    // A link can't hold a test file, and a file can't hold a lesson's name.
+    const kind = pick(
+      KINDS.filter((kind) => kind !== { link: "test", src: "lesson", scenario: "" }[property]),
+    );
+    const set: Command = { do: "set", property, kind, title: name, isGood: this.#draw(3) > 0 };
     const events = eventsAfter((this.#wanted ?? this.#shown)?.calls ?? []);
     return pick<Command>([
       set,
@@ -100,11 +117,16 @@ export class Model {
   #follow(command: Command): Command {
     if (command.do === "set") {
       this.#property = command.property;
-      this.#want(command.title, command.isGood, command.property === "src");
+      const { testTitle, lesson } = this.#known;
+      const { title, ...own } = { run: command, test: { title: testTitle }, lesson }[command.kind];
+      const run = this.#want(title, command.isGood, command.property === "src");
+      if ("seed" in own) {
+        run.seed = own.seed;
+      }
     } else if (command.do === "clear") {
       if (command.property === this.#property) {
         this.#property = undefined;
-        this.#want(this.#defaultTitle);
+        this.#want(this.#known.defaultTitle);
       }
     } else if (command.do === "seed") {
       this.#seed = command.seed;
@@ -122,9 +144,10 @@ export class Model {
     return command;
   }
 
-  #want(title: string, isGood = true, isFile = false): void {
+  #want(title: string, isGood = true, isFile = false): Run {
     this.#reject(this.#wanted?.calls ?? []);
     this.#wanted = { title, isGood, isFile, calls: [] };
+    return this.#wanted;
   }
 
   #open(run: Run): void {
@@ -132,7 +155,7 @@ export class Model {
     if (run.isGood) {
       // Time is paused, so no put of the old run has its answer.
       this.#reject(this.#shown?.calls.filter((call) => call.do === "put") ?? []);
-      this.#shown = { ...run, seed: this.#seed };
+      this.#shown = { seed: this.#seed, ...run };
       this.#counts.runs += 1;
     } else {
       this.#reject(run.calls);

@@ -10,6 +10,8 @@ import { type Batch, type Command, FIRST_SEED, Model, type Outcome } from "./sou
 /** The number of elements for each seed. Only a new element has a first source. */
 const ELEMENTS = EVERY_CASE ? 16 : 8;
 const BATCHES = 8;
+const LESSON = "lesson-1";
+const TEST = { lifetime: 8, replicas: 3, requests: 2 };
 
 function linkTo(title: string, paused: boolean): string {
   const world = new Simulation({ title, replicas: 3 }, 1);
@@ -23,8 +25,12 @@ function textOf(command: Command): string | undefined {
   if (command.do !== "set") {
     return undefined;
   }
-  const { property, title, isGood } = command;
-  const text = JSON.stringify({ title, replicas: isGood ? 3 : 99 });
+  const { property, kind, title, isGood } = command;
+  if (kind === "lesson") {
+    return `${property === "link" ? "#learn." : ""}${isGood ? LESSON : "lesson-44"}`;
+  }
+  const replicas = isGood ? 3 : 99;
+  const text = JSON.stringify(kind === "test" ? { ...TEST, replicas } : { title, replicas });
   if (property === "link") {
     return linkTo(title, true).slice(0, isGood ? undefined : 12);
   }
@@ -37,7 +43,7 @@ function textOf(command: Command): string | undefined {
 /** Runs in the page. Returns a function that runs a batch on one new element. */
 function newScript(firstSeed: number) {
   const cluster = document.createElement("raft-cluster");
-  Object.assign(cluster, { level: "none", paused: true, seed: firstSeed });
+  Object.assign(cluster, { level: "none", parts: "ring score", paused: true, seed: firstSeed });
   const seen = { runs: 0, failures: 0, refused: 0, rejected: [] as string[] };
   cluster.addEventListener("raft-ready", () => (seen.runs += 1));
   cluster.addEventListener("raft-error", ({ detail }) => {
@@ -104,10 +110,20 @@ function newScript(firstSeed: number) {
       title: world.scenario().title ?? "",
       seed: world.seed,
       events: world.events,
-      keys: JSON.stringify(world.recording().interventions ?? []).match(/(?<="key":")\w+/g) ?? [],
+      keys: JSON.stringify(world.recording().interventions ?? []).match(/(?<="key":")n\d+/g) ?? [],
     };
     return { ...seen, run, rejected: seen.rejected.toSorted() };
   };
+}
+
+/** Returns the title and the seed of the run that a new element opens. */
+function firstRun(page: Page, scenario: string) {
+  return page.evaluate(async (scenario) => {
+    const cluster = document.createElement("raft-cluster");
+    document.body.replaceChildren(Object.assign(cluster, { parts: "ring score", scenario }));
+    await new Promise((resolve) => cluster.addEventListener("raft-ready", resolve));
+    return { title: cluster.run?.scenario.title ?? "", seed: cluster.seed ?? 0 };
+  }, scenario);
 }
 
 for (const seed of seeds(HOST_SEEDS, 1)) {
@@ -117,8 +133,13 @@ for (const seed of seeds(HOST_SEEDS, 1)) {
     const { shipped, source } = new Driver().controller.state;
     const defaultTitle = shipped.find(({ name }) => name === source)?.title ?? "";
     await openPage(page);
+    const [graded, lesson] = [
+      await firstRun(page, JSON.stringify(TEST)),
+      await firstRun(page, LESSON),
+    ];
+    const known = { defaultTitle, testTitle: graded.title, lesson };
     for (let element = 0; element < ELEMENTS; element += 1) {
-      const model = new Model(seed * ELEMENTS + element, defaultTitle);
+      const model = new Model(seed * ELEMENTS + element, known);
       const script = await page.evaluateHandle(newScript, FIRST_SEED);
       const history: Command[][] = [];
       while (history.length < BATCHES) {

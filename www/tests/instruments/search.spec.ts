@@ -32,7 +32,7 @@ test("an election is lost from the moment when its candidate stands alone", asyn
   lab,
   search,
 }) => {
-  lab.controller.session.open({ replicas: 3, protocol: { pre_vote: false } }, 1);
+  lab.controller.wanted.open({ source: { replicas: 3, protocol: { pre_vote: false } } }, 1);
   lab.apply({ isolate: { replica: 2 } });
   lab.goTo(700_000);
   search.hunt.open("certainty");
@@ -45,7 +45,7 @@ test("an election is lost from the moment when its candidate stands alone", asyn
 });
 
 test("a bug that needs other settings leads to its own scenario", async ({ lab, search }) => {
-  lab.controller.session.open({ flaw: "lease-after-transfer" }, 1);
+  lab.controller.wanted.open({ source: { flaw: "lease-after-transfer" } }, 1);
   search.hunt.choose({ searchS: 0.1 });
   search.hunt.open("break");
   await search.settle();
@@ -60,7 +60,7 @@ function askForAnElection(lab: Laboratory, search: SearchTab): void {
     { at_us: 0, do: { time_out: { replica: 1 } } },
     { at_us: 500_000, do: { crash: { replica: 1 } } },
   ];
-  lab.controller.session.open({ replicas: 3, actions }, 1);
+  lab.controller.wanted.open({ source: { replicas: 3, actions } }, 1);
   lab.goTo(400_000);
   const question: Question = { conditions: [condition("event")], join: "all" };
   void search.hunt.ask(question);

@@ -57,7 +57,7 @@ async function moveByKeyboard(cluster: Locator, move: string, done: number): Pro
 /** Makes moves in Node.js, in a run that commits entries of older terms. Returns its link and its number of events. */
 function withFlawAfter(moves: string[]) {
   const lab = new Laboratory();
-  lab.controller.session.open("by-hand", undefined);
+  lab.controller.wanted.open({ source: "by-hand" }, undefined);
   lab.apply({ break_rule: { flaw: "commits-older-term" } });
   for (const move of moves) {
     makeMove(lab.controller, move);

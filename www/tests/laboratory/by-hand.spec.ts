@@ -169,7 +169,7 @@ test("each move can have a caption, which appears with it", ({ lab }) => {
   const recording = lab.simulation.recording();
   const own = captions.map((caption, at) => ({ ...caption, text: `Caption ${at}` }));
   const steps = narratedStepsOf(own.toSpliced(2, 1), recording);
-  lab.controller.narrator.room = { line: "reserved", ends: true };
+  lab.controller.set({ room: { line: "reserved", ends: true } });
   begin(
     lab,
     JSON.stringify({ title: "Mine", recording: { ...recording, shown: undefined }, steps }),

@@ -156,7 +156,7 @@ test("a stepped figure ends like a played one, and a script's request is then an
   lab,
 }) => {
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   const actions = [{ at_us: 500_000, do: CRASH }];
   for (const source of ["failover", { seed: 1, replicas: 5, actions }]) {
     controller.pace.speed = FIRST_SPEED;
@@ -232,7 +232,7 @@ test("presses reach the halt at a harm, also again after a step back", ({ lab })
 
 test("presses reach the halt of a figure that a bug keeps from electing a leader", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", ends: true };
+  controller.set({ room: { line: "reserved", ends: true } });
   begin(lab, "pre-vote-resets-timer", 0);
   lab.open({ ...lab.simulation.scenario(), story: "" });
   for (let left = 20; left > 0 && !controller.halted; left -= 1) {
@@ -266,14 +266,14 @@ test("a press after the halt at a stale read closes its message, and wakes the n
 
 test("“Step back” passes over heartbeats and hopeless elections", ({ lab }) => {
   begin(lab);
-  lab.controller.narrator.room = undefined;
+  lab.controller.set({ room: undefined });
   lab.submit(PUT);
   lab.playUntil(() => lab.view.replicas.every(({ log }) => log.last_index === 2));
   lab.goTo(1_100_000);
   lab.apply({ isolate: { replica: 4 } });
   const cut = lab.view.events;
   lab.goTo(5_000_000);
-  lab.controller.narrator.room = { line: "reserved" };
+  lab.controller.set({ room: { line: "reserved" } });
   expect(pressBack(lab)).toBe(cut);
   const lengths = [1, 2, 3, 4, 5].map(() => {
     pressBack(lab);

@@ -46,7 +46,7 @@ test("a text needs a quarter of a second for a word, and is divided only between
 });
 
 test("a narrow line shows every caption, in parts", ({ lab }) => {
-  lab.controller.narrator.room = { line: "reserved", fits: () => false };
+  lab.controller.set({ room: { line: "reserved", fits: () => false } });
   begin(lab, "split-vote", 0);
   lab.controller.pace.speed = 1 / 2;
   const texts = read(lab).map(({ text }) => text);

@@ -17,8 +17,7 @@ const SEQUELS: Record<string, (lab: Laboratory) => unknown> = {
 };
 
 function openBadFile(lab: Laboratory, by: "person" | "host"): void {
-  lab.controller.session.file = BAD;
-  lab.controller.open(BAD.text, undefined, by);
+  lab.controller.openFile(BAD.name, BAD.text, by);
   lab.drawFrame();
 }
 

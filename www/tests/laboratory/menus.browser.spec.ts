@@ -96,7 +96,7 @@ test("a replica's menu covers nothing that matters, at any size", async ({ share
     await call(cluster, ({ controller }) => controller.closeMenu());
     await call(cluster, (element) => {
       // An embedded cluster heals on the stage at every size.
-      element.controller.fillsWindow = false;
+      element.controller.set({ fillsWindow: false });
       element.requestUpdate();
       element.apply({ isolate: { replica: 1 } });
     });

@@ -66,7 +66,7 @@ test("a menu and the status line give no path, even for a mistake that has no wo
   expect(lab.line(1, "Remove it from the cluster").refused).toBe(refused.no_voter);
   lab.controller.attempt({ jump_clock: { replica: 1, ticks: 0 } });
   expect(lab.controller.state.status).toBe(sentence(failures.not_accepted));
-  const error = lab.controller.session.refusalOf(
+  const error = lab.controller.wanted.errorIn(
     {
       replicas: 2,
       rules: ["no-opening-entry"],

@@ -134,9 +134,9 @@ export const test = base.extend<{ lab: Laboratory }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a pattern.
   lab: async ({}, use) => {
     const lab = new Laboratory();
-    lab.controller.session.open(FIRST_SCENARIO, undefined);
+    lab.controller.wanted.open({ source: FIRST_SCENARIO }, undefined);
     lab.controller.pace.speed = 1;
-    lab.controller.narrator.room = { line: "reserved" };
+    lab.controller.set({ room: { line: "reserved" } });
     await use(lab);
     lab.controller.session.detach();
   },

@@ -201,7 +201,7 @@ test("an embedded cluster is silent and keeps its pace until its reader plays", 
 
 test("without a reserved line, time waits only after the reader's own action", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = { line: "on_demand" };
+  controller.set({ room: { line: "on_demand" } });
   controller.pace.speed = FIRST_SPEED;
   pressPlay(lab);
   expect(secondsUntil(lab, () => lab.view.leader)).toBeLessThan(3);
@@ -358,7 +358,7 @@ test("at full speed, the live region speaks seldom, and only of answers, faults 
 });
 
 test("a figure speaks each caption, and nothing else", ({ lab }) => {
-  lab.controller.narrator.room = { line: "reserved", ends: true };
+  lab.controller.set({ room: { line: "reserved", ends: true } });
   begin(lab, "failover", 0);
   const spoken = new Set<string | undefined>();
   pressPlay(lab);

@@ -27,7 +27,7 @@ test("a removed replica is called so, and its abandoned return is reported", ({ 
 
 test("only an action in the past says where the old future is kept", ({ lab }) => {
   const kind = () => lab.controller.state.statusLine?.kind;
-  lab.controller.hasExplain = true;
+  lab.controller.set({ hasExplain: true });
   lab.goTo(900_000);
   lab.choose(1, "Crash");
   expect(kind()).not.toBe("remark");

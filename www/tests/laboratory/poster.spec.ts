@@ -29,10 +29,10 @@ const SCENARIO = JSON.stringify({
 function figure(posterUs: number | undefined, source: WorldSource = SCENARIO): Laboratory {
   const lab = new Laboratory();
   const { controller } = lab;
-  controller.narrator.room = { line: "reserved", needsTitle: true, ends: true };
-  controller.poster.chosenUs = () => posterUs;
+  controller.set({ room: { line: "reserved", needsTitle: true, ends: true } });
+  controller.host.posterUs = () => posterUs;
   controller.pause();
-  controller.session.open(source, undefined);
+  controller.wanted.open({ source: source }, undefined);
   lab.drawFrame();
   lab.drawFrame();
   return lab;
@@ -144,8 +144,8 @@ test("a poster that the run does not reach is reported once", () => {
   const reports = (us: number, source: string) => {
     const lab = figure(undefined, source);
     let count = 0;
-    lab.controller.poster.notReached = () => count++;
-    lab.controller.poster.chosenUs = () => us;
+    lab.controller.host.posterNotReached = () => count++;
+    lab.controller.host.posterUs = () => us;
     for (let frame = 0; frame < 2; frame += 1) {
       lab.controller.redraw();
       lab.drawFrame();
@@ -179,7 +179,7 @@ test("a message in a poster has its menu, as a replica has", () => {
 
 test("with another seed, a poster shows its moment without the captions", () => {
   const lab = figure(POSTER_US);
-  lab.controller.session.open(SCENARIO, 2);
+  lab.controller.wanted.open({ source: SCENARIO }, 2);
   lab.drawFrame();
   const { shown, line } = lab.controller.state;
   expect([shown.frame?.nowUs, line?.caption]).toEqual([POSTER_US, undefined]);
@@ -205,7 +205,7 @@ test("a figure counts its captions, and has no button that heals while they run"
   expect([ended.controller.state.line?.captionNumber, textsIn(line, ".counter")]).toEqual([3, []]);
   expect(textIn(line)).toContain("Start again");
 
-  lab.controller.narrator.room = { line: "reserved" };
+  lab.controller.set({ room: { line: "reserved" } });
   lab.open(SCENARIO, POSTER_US);
   expect([counter(), buttons()]).toEqual([[], expect.stringContaining("Heal all links")]);
 });

@@ -83,7 +83,7 @@ const UNHURRIED: Record<string, (lab: Laboratory) => unknown> = {
 };
 for (const [name, prepare] of Object.entries(UNHURRIED)) {
   test(`with ${name}, time keeps its speed, and a figure goes on`, ({ lab }) => {
-    lab.controller.narrator.room = FIGURE;
+    lab.controller.set({ room: FIGURE });
     for (const [source, skips] of [[scenario()], ["failover"], [scenario(), true]] as const) {
       play(lab, source);
       if (skips) {
@@ -99,7 +99,7 @@ for (const [name, prepare] of Object.entries(UNHURRIED)) {
 
 test("“Skip” is never slower than reading, and the figure still ends", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = FIGURE;
+  controller.set({ room: FIGURE });
   for (const source of [
     "failover",
     "figure-8",
@@ -150,7 +150,7 @@ test("a link with actions opens at its moment, and can be watched from the start
 });
 
 function playToRest(lab: Laboratory, source: Parameters<typeof play>[1] = "failover"): void {
-  lab.controller.narrator.room = FIGURE;
+  lab.controller.set({ room: FIGURE });
   play(lab, source);
   wait(lab, 120, () => !lab.controller.playing);
   expect(lab.controller.state.hasEnded).toBe(true);
@@ -178,7 +178,7 @@ test("a run with neither captions nor actions never rests, nor does the laborato
   play(lab, "failover");
   wait(lab, 120);
   expect(lab.controller.playing).toBe(true);
-  lab.controller.narrator.room = FIGURE;
+  lab.controller.set({ room: FIGURE });
   play(lab, "first-election");
   wait(lab, 60);
   expect(lab.controller.playing).toBe(true);
@@ -215,7 +215,7 @@ test("a replay at a figure's end returns to the rest, so a later request is answ
 
 test("a figure whose request is stuck ends, unless a script awaits the answer", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = FIGURE;
+  controller.set({ room: FIGURE });
   const ends = (ask: () => unknown) => {
     const actions = [1, 2].map((replica) => ({ at_us: 0, do: { crash: { replica } } }));
     play(lab, { replicas: 3, seed: 1, actions });
@@ -231,7 +231,7 @@ test("a figure whose request is stuck ends, unless a script awaits the answer", 
 
 test("a figure that a bug keeps from electing a leader goes on to its halt", ({ lab }) => {
   const { controller } = lab;
-  controller.narrator.room = FIGURE;
+  controller.set({ room: FIGURE });
   lab.open("pre-vote-resets-timer");
   play(lab, { ...lab.simulation.scenario(), story: "" });
   wait(lab, 300, () => !controller.playing);

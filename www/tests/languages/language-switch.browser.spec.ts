@@ -85,7 +85,7 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
   };
   await ready(cluster);
   await expect(cluster.locator("raft-guide h2")).toContainText("⟦");
-  expect(await call(cluster, ({ controller }) => controller.sharing.base)).not.toContain("lang");
+  expect(await call(cluster, ({ controller }) => controller.state.linkBase)).not.toContain("lang");
   await keeps(() => call(cluster, ({ controller }) => controller.state.guide?.at));
 
   await page.locator('nav [href="#laboratory"]').click();

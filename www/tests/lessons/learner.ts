@@ -144,7 +144,7 @@ export function withLearner(body: (learner: Learner) => void) {
       guide.school.progress.forget();
       guide.school.chapters = CHAPTERS;
       guide.haste = "faster";
-      session.open("agreement", undefined);
+      learner.controller.wanted.open({ source: "agreement" }, undefined);
       guide.open();
       body(learner);
     } finally {

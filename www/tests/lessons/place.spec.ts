@@ -90,7 +90,7 @@ class Tab {
     guide.haste = "faster";
     guide.homework.keepsInBrowser = true;
     guide.school.work.keepInTab("work");
-    learner.controller.session.open("agreement", undefined);
+    learner.controller.wanted.open({ source: "agreement" }, undefined);
     guide.open();
     return learner;
   }

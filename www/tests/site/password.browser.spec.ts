@@ -56,7 +56,7 @@ test("a link with a password opens a class's pages", async ({ page, site }) => {
     await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
     await page.locator(".language select").selectOption("en", { force: true });
     await expect(page).toHaveURL(/lang=en/);
-    expect(await call(cluster, ({ controller }) => controller.sharing.base)).not.toContain(
+    expect(await call(cluster, ({ controller }) => controller.state.linkBase)).not.toContain(
       "spring",
     );
   });

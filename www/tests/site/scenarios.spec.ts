@@ -12,7 +12,7 @@ import { test } from "./downloaded.js";
 async function startSite(scenario: string, seed?: number): Promise<Laboratory> {
   const site = new Laboratory();
   const { controller } = site;
-  controller.fillsWindow = true;
+  controller.set({ fillsWindow: true });
   controller.source = scenario;
   controller.seed = seed;
   controller.session.attach();

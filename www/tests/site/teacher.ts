@@ -5,7 +5,7 @@ const END_US = 900_000;
 
 /** Makes a run with two faults, and returns its link. */
 export function teach(lab: Laboratory): string {
-  lab.controller.fillsWindow = true;
+  lab.controller.set({ fillsWindow: true });
   lab.goTo(500_000);
   lab.apply({ crash: { replica: 2 } });
   lab.goTo(800_000);

@@ -16,7 +16,7 @@ const runOf = (cluster: Locator) =>
 /** Returns the fragment of a link to the first election with another seed. */
 function linkWithSeed(seed: number): string {
   const { controller } = new Driver();
-  controller.session.open("first-election", seed);
+  controller.wanted.open({ source: "first-election" }, seed);
   const { fragment } = controller.session.world().simulation.link({ paused: true });
   controller.session.detach();
   return `#${fragment}`;

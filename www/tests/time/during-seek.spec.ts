@@ -130,7 +130,7 @@ for (const [name, press] of Object.entries(PRESSES)) {
     const results = [];
     for (const waits of [true, false]) {
       const written: string[] = [];
-      lab.controller.sharing.base = "";
+      lab.controller.set({ linkBase: "" });
       lab.controller.platform.copy = async (text) => written.push(text) > 0;
       lab.controller.platform.download = (_name, _type, text) => `${written.push(`${text}`)}`;
       lab.controller.open(link);

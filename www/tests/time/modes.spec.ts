@@ -78,7 +78,7 @@ for (const [mode, enter] of Object.entries(MODES)) {
   test(`the mode “${mode}” meets each interruption`, ({ lab }) => {
     const { controller } = lab;
     const { pace } = controller;
-    controller.narrator.room = { line: "reserved", ends: true };
+    controller.set({ room: { line: "reserved", ends: true } });
     pace.speed = FIRST_SPEED;
     const actions = [
       { at_us: 500_000, do: { request: { operation: PUT } } },

@@ -178,7 +178,7 @@ test("an action is no step while the run plays, while the narrator is on, or in 
 test("an action in the past is told as a step, and still says where the old future is", ({
   lab,
 }) => {
-  lab.controller.hasExplain = true;
+  lab.controller.set({ hasExplain: true });
   lab.open("log-repair", 600_000);
   click(lab, R1, "Freeze");
   lab.goTo(545_000);

@@ -161,7 +161,7 @@ function isOnStage(stageMode: StageMode): boolean {
 function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
   const { stageMode } = controller.state;
   return html`<div class="stage" ?data-comparing=${full && stageMode === "comparison"}>
-      ${controller.state.graded ? html`<raft-score part="score" .controller=${controller}></raft-score>` : nothing}
+      ${controller.state.opening?.graded ? html`<raft-score part="score" .controller=${controller}></raft-score>` : nothing}
       <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
       ${
         hasStage(parts)

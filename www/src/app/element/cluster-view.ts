@@ -10,8 +10,11 @@ import { defineParts, type Elements } from "../../cluster/ui/define.js";
 import { keepFocusIn } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
+import { testResolver } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/controller.js";
+import type { Resolver } from "../../model/run/resolver.js";
+import type { Opening } from "../../model/state/opening.js";
 import type { State } from "../../model/state/state.js";
 import { isLesson } from "../../model/world/is-lesson.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
@@ -19,7 +22,6 @@ import { absent, loading } from "./absent.js";
 import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
 import { FigureCheck } from "./figure-check.js";
 import { GivenSource } from "./given-source.js";
-import { graderFor } from "./grader.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
 import { Mistakes } from "./mistakes.js";
@@ -63,7 +65,7 @@ const DRAWS: readonly (keyof State)[] = [
   "instruments",
   "sharedRun",
   "hasUnseenStart",
-  "graded",
+  "opening",
 ];
 
 /** The properties whose values get a warning if they are not valid. */
@@ -79,27 +81,33 @@ export class ClusterView implements ReactiveController {
   readonly #host: RaftCluster;
   readonly #downloads: Downloads;
   readonly #width: Width;
+  readonly #resolveTest: Resolver;
+  readonly #fits = (text: string) => fitsLine(this.#host.renderRoot, text);
   #dropZone: HTMLElement | null = null;
   /** The lesson that the reader has left for the laboratory. */
   #explored: State["source"] | undefined;
 
   constructor(host: RaftCluster) {
     defineParts(PARTS);
-    const controller = new Controller(host, platformOf(host));
+    const controller = new Controller(host, platformOf(host), {
+      resolve: (opening, seed, signal) => this.#resolve(opening, seed, signal),
+      adviceOn: (source) => this.mistakes.adviceOn(source),
+      posterUs: () => this.figure.posterOnScreenUs,
+      posterNotReached: () => this.mistakes.posterNotReached(host.poster),
+      picture: (subject) => this.figure.toSave(subject),
+      hasRoomForPanel: () => this.#width.kind === "window",
+    });
     GUIDE.value?.addGuide(controller);
     this.controller = controller;
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
     this.given = new GivenSource(host, controller, this.#downloads);
-    controller.session.graded.grader = graderFor(host, controller, this.#downloads);
+    this.#resolveTest = testResolver(controller, () => partsIn(host.parts, "all").has("score"));
     this.mistakes = new Mistakes(host);
-    controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
     this.figure = new StillPicture(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
-    controller.poster.notReached = () => this.mistakes.posterNotReached(host.poster);
     this.#width = new Width(host);
-    controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);
     shieldComposition(host);
     // The guide moves the focus by itself.
@@ -178,14 +186,26 @@ export class ClusterView implements ReactiveController {
 
   render() {
     const { unavailable, refusal, failure, run } = this.controller.state;
-    const { file } = this.given;
+    const awaitsFile = this.given.hasFile && this.controller.wanted.isFetching;
     if (unavailable !== undefined) {
       return absent(unavailable);
     }
     if (refusal !== undefined) {
       return absent(failure ?? refusal, { offersRetry: false });
     }
-    return html`${this.figure.render()}${file?.isAwaited && !run ? loading() : this.#cluster()}`;
+    return html`${this.figure.render()}${awaitsFile && !run ? loading() : this.#cluster()}`;
+  }
+
+  /** A first run waits for the arrangement that suits its source, which may be the guide. */
+  #resolve(opening: Opening, seed: number | undefined, signal: AbortSignal): ReturnType<Resolver> {
+    const host = this.#host;
+    const lacksGuide = this.#isGuided && !GUIDE.value;
+    if (this.controller.run || !(lacksGuide || host.isUpdatePending)) {
+      return this.#resolveTest(opening, seed, signal);
+    }
+    return Promise.resolve(lacksGuide && this.#downloads.get(GUIDE))
+      .then(() => host.updateComplete)
+      .then(() => (signal.aborted ? opening : this.#resolveTest(opening, seed, signal)));
   }
 
   #cluster() {
@@ -193,8 +213,7 @@ export class ClusterView implements ReactiveController {
     const host = this.#host;
     const controls = controlsIn(host.level);
     const parts = partsIn(host.parts, controls);
-    // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
-    const isGuided = parts.has("guide") || (host.parts === null && this.#hasLesson);
+    const isGuided = this.#isGuided;
     this.#downloads.isLaboratory = !isGuided;
     const options = {
       controls,
@@ -202,16 +221,29 @@ export class ClusterView implements ReactiveController {
       width: this.#width.kind,
       fillsWindow: controller.fillsWindow,
     };
-    const fits = (text: string) => fitsLine(host.renderRoot, text);
-    controller.narrator.room = isGuided ? undefined : { ...narratorRoom(options), fits };
-    controller.hasExplain = !isGuided && hasExplain(options);
+    const room = isGuided ? undefined : { ...narratorRoom(options), fits: this.#fits };
+    const layout = { room, hasExplain: !isGuided && hasExplain(options) };
+    const { state } = controller;
+    // Every change of the state is announced to all parts, and most renderings change neither.
+    if (
+      layout.hasExplain !== state.hasExplain ||
+      JSON.stringify(room) !== JSON.stringify(state.room)
+    ) {
+      controller.set(layout);
+    }
     return isGuided ? this.#guided() : laboratory(controller, options);
   }
 
+  /** A lesson or an exercise is shown in the guide, unless the host has chosen other `parts`. */
+  get #isGuided(): boolean {
+    const { parts } = this.#host;
+    return parts === null ? this.#hasLesson : partsIn(parts, "all").has("guide");
+  }
+
   get #hasLesson(): boolean {
-    const { source, sharing } = this.controller;
+    const { source, linkBase } = this.controller.state;
     // Only our own site offers links. There, the reader's section chooses between the guide and the laboratory.
-    const isHosts = sharing.base === undefined && source !== this.#explored && isLesson(source);
+    const isHosts = linkBase === undefined && source !== this.#explored && isLesson(source);
     return this.given.isGuided || isExercise(source) || isHosts;
   }
 
@@ -224,7 +256,7 @@ export class ClusterView implements ReactiveController {
       guidedController.guide.standsAlone = !this.given.isGuided && !controller.fillsWindow;
       return guided(guidedController, layout, () => this.#explore());
     }
-    this.given.waitFor(this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate()));
+    void this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate());
     const { failure } = controller.state;
     return loading(
       failure === undefined ? nothing : banner(failure, undefined, controller, undefined),

@@ -29,7 +29,7 @@ export class FigureCheck implements ReactiveController {
     const { state } = controller;
     const { run, source } = state;
     // Until a new source has begun, the run is that of the previous source.
-    if (!run || controller.session.wanted.isNew) {
+    if (!run || controller.wanted.isPending) {
       return;
     }
     if (source === this.#checked?.source && run.seed === this.#checked.seed) {

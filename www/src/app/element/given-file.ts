@@ -1,15 +1,26 @@
-/** Reads the file that the host names in `src`. */
+/** Resolves the file that the host names in `src`. */
+
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import { decode } from "../../base/text/decode.js";
+import { shortAddress } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
 import { errorText } from "../../base/wasm/errors.js";
 import { FILE_BYTES_MAX } from "../../cluster/controls/scenario-file.js";
+import { type Resolver, refusalOf } from "../../model/run/resolver.js";
 
 /** A file's text, or the reason why it can't be read. */
 type Reading = { readonly text: string } | { readonly reason: () => string };
 
-/** Reads the file at an absolute address. Never rejects. */
-export async function readAddress(address: string, signal: AbortSignal): Promise<Reading> {
+/** Reads the file whose absolute address is the source. */
+export const resolveFile: Resolver = async ({ source: address }, _seed, signal) => {
+  const file = shortAddress(String(address));
+  const reading = await readAddress(String(address), signal);
+  return "text" in reading
+    ? { source: reading.text, file }
+    : refusalOf({ source: address, file }, reading.reason);
+};
+
+async function readAddress(address: string, signal: AbortSignal): Promise<Reading> {
   if (address.startsWith("file:")) {
     const isOnDisk = location.protocol === "file:";
     return { reason: () => (isOnDisk ? words.file_needs_server : words.file_on_disk) };

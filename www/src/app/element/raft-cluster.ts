@@ -197,19 +197,19 @@ export class RaftCluster extends anyDocument(LitElement) {
     });
   }
 
-  /** The ratio of virtual time to wall time, from 1/100 to 100. */
+  /** The ratio of virtual time to wall time, from 1/100 to 100. Clearing it restores the default. */
   get speed(): number {
     return this.#settings.speed;
   }
 
-  set speed(speed: number) {
+  set speed(speed: number | null | undefined) {
     // The attribute has the text that could not be read as a number.
     const written = Number.isNaN(speed) ? (this.getAttribute("speed") ?? speed) : speed;
     this.#call(({ mistakes }) => mistakes.check("speed", written));
-    this.#early.speed = speed;
+    this.#early.speed = speed ?? FIRST_SPEED;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
-      given.note({ speed: speed > 0 });
+      given.note({ speed: Number(speed) > 0 });
     });
   }
 
@@ -377,7 +377,7 @@ export class RaftCluster extends anyDocument(LitElement) {
    */
   attempt(action: Action): boolean {
     const controller = this.#view?.controller;
-    if (!controller || controller.session.delays("host")) {
+    if (!controller || controller.wanted.delays("host")) {
       return false;
     }
     return inLanguageOf(this, () => controller.attempt(action, "host"));
@@ -503,8 +503,8 @@ export class RaftCluster extends anyDocument(LitElement) {
       };
       set();
       // A step or a seek that is waiting will pause the run, although it was called earlier.
-      if (controller.session.wanted.hasCalls) {
-        controller.session.whenThere(set, { by: "host", movesTime: true }).catch(() => undefined);
+      if (controller.wanted.hasCalls) {
+        controller.wanted.whenThere(set, { by: "host", movesTime: true }).catch(() => undefined);
       }
     });
   }

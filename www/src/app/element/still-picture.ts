@@ -58,8 +58,6 @@ export class StillPicture implements ReactiveController, Observer {
     this.#given = given;
     this.#partsIn = partsIn;
     this.#printout = new Printout(host, () => this.#onPaper());
-    controller.sharing.picture = (subject) => this.#toSave(subject === "logs");
-    controller.poster.chosenUs = () => this.#posterOnScreenUs;
     controller.observe(this);
     host.addController(this);
   }
@@ -105,14 +103,15 @@ export class StillPicture implements ReactiveController, Observer {
   }
 
   /** Only the level `steps` has a line for a poster's caption, and no headline that would contradict the picture. */
-  get #posterOnScreenUs(): number | undefined {
+  get posterOnScreenUs(): number | undefined {
     const { narrator, source } = this.#controller;
     const isFigure = narrator.room?.ends && narrator.room.line === "reserved";
     const mayHaveTasks = this.#given.isGuided || isExercise(source);
     return isFigure && !mayHaveTasks ? this.#posterUs : undefined;
   }
 
-  #toSave(logsAlone: boolean): Still | undefined {
+  toSave(subject: "stage" | "logs"): Still | undefined {
+    const logsAlone = subject === "logs";
     const { state } = this.#controller;
     const { run } = state.shown;
     const { width = COLUMN_WIDTH, height } = (!logsAlone && this.#stage?.layout) || {};
@@ -130,7 +129,7 @@ export class StillPicture implements ReactiveController, Observer {
       return undefined;
     }
     try {
-      return this.#controller.session.peek((run, isNew) => {
+      return this.#controller.wanted.peek((run, isNew) => {
         const { sharing, state } = this.#controller;
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
         const printsOutcome = this.#isUnplayed(run, isNew) || this.#hasEndedWithPoster;

@@ -6,9 +6,9 @@
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { forHistory } from "../../base/loading/address.js";
+import { shownGraded } from "../../cluster/controls/graded.js";
+import { linkedTestName } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { linkedTestName } from "../../model/run/graded.js";
-import { shownGraded } from "../../model/run/shown.js";
 import { actionsIn } from "../../model/state/action-count.js";
 import type { State } from "../../model/state/state.js";
 import type { WorldSource } from "../../model/world/running-world.js";
@@ -73,7 +73,7 @@ export class AddressBar {
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
     this.#places = new Places(cluster);
-    cluster.controller.sharing.base = bareAddress("lang");
+    cluster.controller.set({ linkBase: bareAddress("lang") });
     cluster.controller.observe(this);
     window.addEventListener("popstate", () => this.#follow());
     cluster.addEventListener("raft-error", ({ detail: { code } }) => {
@@ -291,12 +291,7 @@ export class AddressBar {
       !GUIDE.value &&
       (document.body.dataset.section === "learn" ||
         (GUIDE.isLoading && sectionOf(location) === "learn"));
-    if (
-      isAway() ||
-      awaitsGuide ||
-      controller.session.graded.isGrading(controller.source) ||
-      this.#mode === "faulty"
-    ) {
+    if (isAway() || awaitsGuide || controller.wanted.isResolving || this.#mode === "faulty") {
       return;
     }
     this.#writtenMs = performance.now();

@@ -1,4 +1,5 @@
 /** Routes dropped or chosen files, and sets up the table for the networks course's test files. */
+
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import type { InputKind } from "../../../pkg/raftarium.js";
 import { say } from "../../base/text/say.js";
@@ -10,6 +11,7 @@ import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
 import { readFiles } from "../../features/course/files.js";
 import { RaftCourse } from "../../features/course/raft-course.js";
 import { RaftScore } from "../../features/course/raft-score.js";
+import { OF_TABLE } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { lossyText } from "../../model/input/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -46,13 +48,10 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   RaftCourse.define();
   RaftScore.define();
 
-  // Play at least at real-time speed, since a test run of half a minute is too long to watch in
-  // slow motion.
   course?.addEventListener("raft-watch-test", ({ detail: graded }) => {
-    cluster?.controller.session.graded.keep(graded);
+    OF_TABLE.set(graded.recording, graded);
     if (cluster?.open(graded.recording)) {
       show("laboratory");
-      cluster.controller.pace.speed = Math.max(cluster.speed, 1);
       window.scrollTo(0, 0);
       stage?.focus({ preventScroll: true });
     }
@@ -190,8 +189,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
       show(text !== undefined && isExercise(text) ? "learn" : "laboratory");
       // If the file could not be read, the element has already shown the reason.
       if (text !== undefined) {
-        cluster.controller.session.file = { name: first.name, text };
-        cluster.open(text);
+        cluster.controller.openFile(first.name, text, "host");
       }
     } else {
       if (sectionOf(location) !== "own") {

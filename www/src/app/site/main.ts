@@ -52,7 +52,7 @@ showSection(sectionOf(location), cluster);
 CLUSTER_VIEW.value = view;
 RaftCluster.define();
 if (cluster) {
-  cluster.controller.fillsWindow = true;
+  cluster.controller.set({ fillsWindow: true });
   prepareLessons(cluster);
 }
 

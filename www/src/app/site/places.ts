@@ -12,8 +12,9 @@
  * a detour. `show` alone keeps the cluster, so exploring a lesson's cluster leads to “laboratory”, as
  * does leaving an author's lesson or an exercise. The other sections only hide the element, and change no state.
  */
+
+import { shownGraded } from "../../cluster/controls/graded.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
-import { shownGraded } from "../../model/run/shown.js";
 import { isChangedBefore, narrationSeed } from "../../model/state/captions.js";
 import type { SharedRun } from "../../model/state/shared-run.js";
 import { FIRST_SCENARIO } from "../../model/state/state.js";

@@ -91,7 +91,7 @@ export class Work {
     }
     this.drop(project);
     this.#current = project;
-    this.#controller.revisedActions = project.original?.actions ?? [];
+    this.#controller.set({ revisedActions: project.original?.actions ?? [] });
   }
 
   drop(project: Project): void {

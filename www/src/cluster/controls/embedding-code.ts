@@ -30,11 +30,11 @@ export function holdsEmbedding(text: string, kind: InputKind | undefined): boole
 
 /** Opens the figure in a file for revision, unless the user has opened something else during the download. */
 export async function openEmbedding(text: string, controller: Controller): Promise<void> {
-  const { source, session } = controller;
+  const { source, session, wanted } = controller;
   const { reviseFile } = await loadFor(controller, EMBEDDING);
-  if (session.isComing) {
+  if (wanted.delays("person")) {
     void session.wake();
-    await session.whenThere(() => undefined);
+    await wanted.whenThere(() => undefined);
   }
   controller.platform.resumeLanguage?.();
   if (controller.source === source) {

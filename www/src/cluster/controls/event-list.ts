@@ -10,7 +10,7 @@ import { sortNames, sortOf } from "../../base/text/events/sorts.js";
 import { flawsText } from "../../base/text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
-import { shownGraded, shownJournal } from "../../model/run/shown.js";
+import { shownJournal } from "../../model/run/shown.js";
 import type { EventFilter } from "../../model/state/state.js";
 import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
@@ -25,6 +25,7 @@ import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { catchUpAdvice, catchUpText } from "./catch-up.js";
 import { courseJson, courseJsonStyle, messageAt } from "./course-json.js";
+import { shownGraded } from "./graded.js";
 
 /**
  * The view “Everything” lists at most `LISTED_MAX` trace events. It examines only the newest

@@ -232,7 +232,7 @@ export class RaftExportDialog extends Part {
     } else if (content === "scenario") {
       controller.sharing.saveScenario();
     } else {
-      const still = controller.sharing.picture(content);
+      const still = controller.host.picture(content);
       if (still) {
         controller.say(await savePicture(still, `raftarium-${content}`, this.pictureFormat));
       }

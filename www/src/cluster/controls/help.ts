@@ -211,7 +211,7 @@ export class RaftHelp extends Part {
 
   #demonstrations(topic: DemonstrationTopic): DemonstrationName[] {
     return DEMONSTRATIONS[topic].filter((name) =>
-      name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
+      name === "link" ? this.controller.state.linkBase !== undefined : this.controller.offers(name),
     );
   }
 

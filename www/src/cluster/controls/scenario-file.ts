@@ -24,7 +24,6 @@ export async function openFile(file: File, controller: Controller): Promise<void
   if (text === undefined) {
     return;
   }
-  controller.session.file = { name: file.name, text };
   // If the core does not load, the element shows the reason.
   const kind = await loadCore().then(
     () => inputKind(text),
@@ -34,7 +33,7 @@ export async function openFile(file: File, controller: Controller): Promise<void
     return openEmbedding(text, controller);
   }
   if (kind !== undefined) {
-    controller.open(text);
+    controller.openFile(file.name, text);
     return;
   }
   const reader = await figureReaderFor(file, controller);
@@ -43,7 +42,7 @@ export async function openFile(file: File, controller: Controller): Promise<void
   }
   const run = reader.isFigure(text) ? reader.runOf(text) : { Ok: text };
   if ("Ok" in run) {
-    controller.open(run.Ok);
+    controller.openFile(file.name, run.Ok);
   } else {
     controller.say(worded(run.Err));
   }

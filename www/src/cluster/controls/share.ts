@@ -22,7 +22,7 @@ export class RaftShare extends Part {
 
 export function shareLines(controller: Controller) {
   return html`
-      ${controller.sharing.base === undefined ? nothing : commandLine(COMMANDS.copyLink, controller)}
+      ${controller.state.linkBase === undefined ? nothing : commandLine(COMMANDS.copyLink, controller)}
       <raft-export-dialog .controller=${controller}></raft-export-dialog>
       <hr />
       <raft-embed-dialog .controller=${controller}></raft-embed-dialog>

@@ -64,7 +64,7 @@ export class RaftSituation extends Part {
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
     // The warning advises an action, which would end a graded run.
     const slowTimers =
-      view.violation || this.controller.state.graded ? "" : slowTimersText(view, tickUs);
+      view.violation || this.controller.state.opening?.isDriven ? "" : slowTimersText(view, tickUs);
     const { playing } = this.controller.state;
     const { first, more } = situationOf(view, slowTimers, playing);
     const caughtUp = catchUpText(this.controller.state);

@@ -81,7 +81,7 @@ export class RaftSnippet extends Part {
     const choices = choicesIn(this.controller);
     const { system, pictured } = choices;
     const language = translationFor(embedding);
-    const { base } = this.controller.sharing;
+    const { linkBase: base } = this.controller.state;
     const site = base?.startsWith("http") ? base : undefined;
     const picture = pictured ? embedding.picture : undefined;
     const code = snippet(system, { ...embedding, site, picture, language });

@@ -4,11 +4,11 @@ import words from "../../../../src/text/en/score.json" with { type: "json" };
 import type { Figure, GradedRun, Moment, Totals } from "../../../pkg/raftarium.js";
 import { count, seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
+import { shownGraded } from "../../cluster/controls/graded.js";
 import { definePart } from "../../cluster/ui/define.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import type { Flow } from "../../model/run/pace.js";
-import { shownGraded } from "../../model/run/shown.js";
 import type { Frame } from "../../model/world/frame.js";
 import { tiers } from "./course.css.js";
 import { layout } from "./score.css.js";
@@ -17,7 +17,7 @@ import { isOver, nextRedirect, totalsAt, wayBack } from "./score.js";
 const FIGURES: readonly Figure[] = ["total_msgs", "failures", "duplicates", "median_latency"];
 
 export class RaftScore extends Part {
-  static override readonly draws = ["shown", "branches", "graded"] as const;
+  static override readonly draws = ["shown", "branches", "opening"] as const;
   static override styles = [shared, tiers, layout];
 
   /** The flow that stops time at the end of the test, while that end is ahead. */
@@ -68,7 +68,8 @@ export class RaftScore extends Part {
 
   override render() {
     const { state } = this.controller;
-    const { graded, shown } = state;
+    const { shown } = state;
+    const graded = state.opening?.graded;
     if (!graded) {
       return nothing;
     }

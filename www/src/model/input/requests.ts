@@ -36,7 +36,7 @@ export interface RequestForm {
   acted(action: Action): void;
 }
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions"> & {
+type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "wanted" | "actions"> & {
   readonly narrator: Narrator;
 };
 
@@ -59,12 +59,12 @@ export class Requests {
     by: By = "person",
     form?: Pick<Choices, "target">,
   ): Promise<Answer> {
-    const { guide, status, session, actions, narrator } = this.#uses;
+    const { guide, status, session, wanted, actions, narrator } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = session.delays(by)
-      ? session.whenThere(() => this.#request(what, how, form?.target), { by })
+    const answer = wanted.delays(by)
+      ? wanted.whenThere(() => this.#request(what, how, form?.target), { by })
       : this.#request(what, how, form?.target);
     // Scripts and lessons also ask in the user's name, and keep their timing.
     narrator.acted(form ? "person" : "host");

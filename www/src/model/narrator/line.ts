@@ -143,8 +143,8 @@ function subjectText(
   room: NarratorRoom,
 ): string | undefined {
   const { story, title } = run.scenario;
-  // A reader's run still has the title and the captions of the scenario with which it began. A test's actions are routine.
-  const hasOwnSubject = state.graded || (story.length > 0 && mayNarrateRecording(state));
+  // A reader's run still has the title and the captions of the scenario with which it began. A program's actions are routine.
+  const hasOwnSubject = state.opening?.isDriven || (story.length > 0 && mayNarrateRecording(state));
   if (run.recorded.length > 0 && !hasOwnSubject) {
     return runSummary(run.recorded, run);
   }

@@ -56,8 +56,6 @@ const TRANSITIONS: Record<NarratorState, Partial<Record<NarratorEvent, NarratorS
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions" | "time">;
 
 export class Narrator {
-  /** The room is undefined in a lesson, whose guide does the explaining. */
-  room: NarratorRoom | undefined;
   readonly voice: Voice;
   readonly #uses: Needs;
   readonly #topics = new Topics();
@@ -81,6 +79,10 @@ export class Narrator {
       drawFrame: (_frame, notices) => this.#drawn(notices),
       moved: () => this.#moved(),
     });
+  }
+
+  get room(): NarratorRoom | undefined {
+    return this.#uses.store.state.room;
   }
 
   /** The sentences of the live run or of its replay, until nothing is left to explain. */
@@ -187,6 +189,11 @@ export class Narrator {
   /** Turns the narrator off in this element. The reader's stored choice stays as it is. */
   turnOff(): void {
     this.#uses.store.set({ isNarratorOff: true });
+  }
+
+  /** Takes back `turnOff`. */
+  turnOn(): void {
+    this.#uses.store.set({ isNarratorOff: false });
   }
 
   /** Takes note of the reader's choice with the switch, which overrides a host's speed and `turnOff`. */
@@ -366,8 +373,7 @@ export class Narrator {
       return false;
     }
     const plot = [captionsAt(store.state, 0), run.scenario.actions, run.openedActions];
-    // A graded run ends with its test.
-    return !store.state.graded && plot.some((steps) => steps.length > 0);
+    return !store.state.opening?.isDriven && plot.some((steps) => steps.length > 0);
   }
 
   /** The time at which a figure ends on its last caption, or infinity. */

@@ -13,11 +13,15 @@ import type { RunningWorld } from "../world/running-world.js";
 import { isSetting } from "../world/settings.js";
 import type { Basics } from "./live.js";
 import type { Session } from "./session.js";
+import type { WantedRun } from "./wanted-run.js";
 
 /** A press waits for a seek that has at most this many events left, which take about a second. */
 const AWAITED_EVENTS_MAX = 500_000;
 
-type Needs = Pick<Basics, "store" | "live" | "status"> & { readonly session: Session };
+type Needs = Pick<Basics, "store" | "live" | "status"> & {
+  readonly session: Session;
+  readonly wanted: WantedRun;
+};
 
 export class Actions {
   /** Called before each press. The function that it returns is called afterwards. `Steps` supplies it. */
@@ -68,11 +72,11 @@ export class Actions {
    * applies the action once that world has started. A refusal is then reported instead of being thrown.
    */
   apply(action: Action, by: By = "person"): void {
-    const { live, session } = this.#uses;
-    if (session.attached && session.delays(by)) {
+    const { live, session, wanted } = this.#uses;
+    if (session.attached && wanted.delays(by)) {
       void session.wake();
       const kept = plain(action) as Action;
-      session
+      wanted
         .whenThere(() => this.attempt(kept, by), { by })
         .catch((error: unknown) => this.#refuse(kept, by, error));
       return;
@@ -111,12 +115,12 @@ export class Actions {
    * Sends `raft-error` if that world is given up.
    */
   moveForHost(move: () => void): void {
-    const { store, live, session } = this.#uses;
-    if (live.run && !session.delays("host")) {
+    const { store, live, wanted } = this.#uses;
+    if (live.run && !wanted.delays("host")) {
       move();
       return;
     }
-    session
+    wanted
       .whenThere(move, { by: "host", movesTime: true })
       .catch((error: unknown) => store.send("raft-error", failureOf(error)));
   }

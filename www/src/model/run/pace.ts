@@ -6,7 +6,7 @@ import type { Notice, Simulation } from "../../../pkg/raftarium.js";
 import { isAlarming } from "../../base/text/events/notices.js";
 import type { Frame } from "../world/frame.js";
 import { Quiet } from "../world/quiet.js";
-import { SPEED_MAX, SPEED_MIN } from "../world/speed.js";
+import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "../world/speed.js";
 import type { Basics } from "./live.js";
 
 /** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
@@ -74,6 +74,8 @@ export class Pace {
   readonly #uses: Needs;
   readonly #flows = new Set<Flow>();
   #mode: Mode;
+  #chosenSpeed: number | undefined;
+  #suggestedSpeed = FIRST_SPEED;
   /** True if the flows have just seen an alarm. The run may halt there, so no hurry must go past it. */
   #isAlarmed = false;
 
@@ -179,11 +181,18 @@ export class Pace {
     return this.#uses.store.state.speed;
   }
 
-  set speed(speed: number) {
-    // NaN and non-positive speeds are ignored.
-    if (speed > 0) {
-      this.#uses.store.set({ speed: Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX) });
+  /** Sets the choice of the host, the reader or a link. `undefined` takes it back. NaN and non-positive speeds are ignored. */
+  set speed(speed: number | undefined) {
+    if (speed === undefined || speed > 0) {
+      this.#chosenSpeed = speed && Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX);
+      this.suggest(this.#suggestedSpeed);
     }
+  }
+
+  /** Sets the speed of the present run, which holds as long as no other is chosen. */
+  suggest(speed = FIRST_SPEED): void {
+    this.#suggestedSpeed = speed;
+    this.#uses.store.set({ speed: this.#chosenSpeed ?? speed });
   }
 
   play(): void {

@@ -1,92 +1,72 @@
 /**
- * Manages the lifecycle of an element's worlds: when the wanted world starts, when its memory is
- * freed, and how it is restored after that or after a core failure.
+ * Begins and ends an element's worlds, frees their memory, and restores them after that or after a
+ * core failure. `WantedRun` decides which world begins.
  *
  * The host's event listeners run during these steps, and may open another world or remove the
  * element. The code therefore checks after each event that its world is still the current one.
  */
 
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
-import { givenUp, howFar, loadingText, sourceError } from "../../base/text/failures.js";
+import { givenUp, howFar, loadingText } from "../../base/text/failures.js";
 import { inEnglish } from "../../base/text/language.js";
 import { count } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
-import { CoreError, errorText, isSimulationError, NoWorldError } from "../../base/wasm/errors.js";
+import { CoreError, errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js";
-import type { By } from "../state/activity.js";
-import { type Failure, failureOf } from "../state/events.js";
-import { FIRST_SCENARIO, OF_NEW_WORLD, offers } from "../state/state.js";
-import type { WordedFailure } from "../state/store.js";
+import type { Opening } from "../state/opening.js";
+import { OF_NEW_WORLD, offers } from "../state/state.js";
 import { branchesNow, NO_TIME } from "../state/time-state.js";
-import { type Checkpoint, RunningWorld, type WorldSource } from "../world/running-world.js";
+import { type Checkpoint, RunningWorld } from "../world/running-world.js";
+import type { Calls } from "./calls.js";
 import { FrameLoop } from "./frame-loop.js";
-import { GradedSources } from "./graded.js";
 import type { Basics } from "./live.js";
 import type { Pace } from "./pace.js";
 import { Presenter } from "./presenter.js";
 import { leave, type Resident, settle } from "./residents.js";
 import type { Display } from "./shown.js";
-import { type Caller, WantedRun } from "./wanted-run.js";
 
 // Errors that a host's code catches are always in English, so that people can search for them.
-const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
+export const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
 const TAKEN_OUT = "The cluster was removed from the page.";
 
-interface Opener {
-  /** Opens the source and seed that the host has set, and reports that to the host. */
-  reopen(source: WorldSource, seed: number | undefined): void;
-  /** Sets up the display for a world that was just created. */
-  opened(source: WorldSource): void;
-  /** True if the default scenario takes the place of a first source that fails. */
-  hasFallback(): boolean;
+/** The calls by which the session keeps `WantedRun` informed. */
+interface Follower {
+  advance(): void;
+  began(): void;
+  interrupt(): void;
+  resume(): void;
 }
 
-type Needs = Basics & { readonly display: Display; readonly pace: Pace };
+type Needs = Basics & { readonly display: Display; readonly pace: Pace; readonly calls: Calls };
 
 export class Session implements Resident {
-  /** @internal */
-  readonly wanted: WantedRun;
   inSight = false;
-  /** @internal */
-  readonly graded = new GradedSources();
   readonly #uses: Needs;
-  readonly #opener: Opener;
+  readonly #wanted: () => Follower;
   /** True if the element is in the page. */
   #attached = false;
   /** True if the element has become visible or received a call since it was attached. */
   #awake = false;
-  /** Returns advice on a source that can't be opened. The element supplies it. @internal */
-  adviceOn: (source: WorldSource) => string | undefined = () => undefined;
-  /** The last file that the user or the host has chosen, whose name an error in its text gives. @internal */
-  file: { readonly name: string; readonly text: string } | undefined;
-  /** The checkpoint of the world that was freed when the session went to sleep. */
   #checkpoint: Checkpoint | undefined;
-  /** The reason why no world is expected, or `undefined` if a world exists or will start soon. */
   #absent: string | undefined;
   /** The downloads that the first world waits for, besides the core. */
   readonly #preparations: Promise<unknown>[] = [];
 
-  constructor(uses: Needs, opener: Opener) {
+  constructor(uses: Needs, wanted: () => Follower) {
     this.#uses = uses;
-    this.#opener = opener;
-    this.wanted = new WantedRun(uses, {
-      advance: () => this.#advance(),
-      hasOldRun: () => (uses.live.run ?? this.#checkpoint) !== undefined,
-      hasFallback: opener.hasFallback,
-    });
+    this.#wanted = wanted;
   }
 
   // --- access to the world ---
 
-  /** True if no world exists yet, but one is expected. */
-  get isComing(): boolean {
-    return !this.#uses.live.run && this.#whyAbsent === undefined;
+  /** The reason why no world is expected, or `undefined` if a world exists or will start soon. */
+  get whyAbsent(): string | undefined {
+    return this.#absent ?? this.#uses.store.state.refusal;
   }
 
-  /** True if a call must wait for a world. The reader's presses go to the world that is shown. */
-  delays(by: By): boolean {
-    const { run } = this.#uses.live;
-    return run ? by === "host" && this.wanted.holdsCalls : this.isComing;
+  /** The checkpoint of the world that was freed when the session went to sleep. */
+  get checkpoint(): Checkpoint | undefined {
+    return this.#checkpoint;
   }
 
   get attached(): boolean {
@@ -94,15 +74,7 @@ export class Session implements Resident {
   }
 
   get awaited(): boolean {
-    return (this.#uses.live.run?.waiting ?? 0) > 0 || this.wanted.hasCalls;
-  }
-
-  /** Calls `act` as soon as the wanted world has started. Rejects if that world will not start. */
-  whenThere<T>(act: () => T | Promise<T>, caller: Caller = { by: "person" }): Promise<T> {
-    const why = this.#uses.live.run ? undefined : this.#whyAbsent;
-    return why === undefined
-      ? this.wanted.addCall(act, caller)
-      : Promise.reject(new NoWorldError(why));
+    return (this.#uses.live.run?.waiting ?? 0) > 0 || !this.#uses.calls.isEmpty;
   }
 
   /** Returns the running world. Throws a `NoWorldError` if there is none. */
@@ -112,98 +84,40 @@ export class Session implements Resident {
     // The core may have failed in another cluster of the page.
     this.recover();
     if (!live.run) {
-      throw new NoWorldError(this.#whyAbsent ?? NOT_YET);
+      throw new NoWorldError(this.whyAbsent ?? NOT_YET);
     }
     return live.run;
   }
 
-  /**
-   * Calls `see` with the world that the element would show now. If that world is not in memory,
-   * builds it for this call only, and the host gets no event. `isNew` is true if it has never
-   * started. The core must be loaded. Throws if the source is invalid.
-   */
-  peek<T>(see: (run: RunningWorld, isNew: boolean) => T): T {
-    const { store, live } = this.#uses;
-    this.recover();
-    const { run } = live;
-    const { platform, state } = store;
-    if (run) {
-      return see(run, false);
-    }
-    const { seed, isNew } = this.wanted;
-    const checkpoint = isNew ? undefined : this.#checkpoint;
-    const source = this.graded.runOf(state.source, seed)?.recording ?? state.source;
-    const copy = checkpoint
-      ? RunningWorld.replay(platform, checkpoint)
-      : RunningWorld.open(platform, source, seed);
-    try {
-      copy.finishSeek();
-      return see(copy, !checkpoint);
-    } finally {
-      copy.free(NOT_YET);
-    }
-  }
-
-  // --- choosing the scenario and the seed ---
+  // --- beginning ---
 
   /**
    * True if a world can start now: one is already running, or the session is awake and the core is
-   * loaded. Otherwise a world can only be requested from `wanted`.
+   * loaded.
    */
   get canOpen(): boolean {
     const { store, live } = this.#uses;
     return live.run !== undefined || (this.#awake && store.state.shipped.length > 0);
   }
 
-  /** Asks for a new world with this seed. A running world reports a bad seed, and goes on. */
-  setSeed(seed: number | undefined): void {
-    const { store, live } = this.#uses;
-    const error = live.run && seed !== undefined && this.refusalOf(FIRST_SCENARIO, seed);
-    if (error) {
-      store.fail(this.#failureOf(FIRST_SCENARIO, error));
-    } else {
-      this.wanted.requestSeed(seed);
-    }
-  }
-
-  /** Delays the first world, so that the default scenario does not start while a lesson is on its way. */
+  /** Delays the first world, so that it has its language, and the default scenario does not start before a lesson. */
   waitFor(preparation: Promise<unknown>): void {
     this.#preparations.push(preparation);
   }
 
-  /**
-   * Starts a new world. If that fails, keeps the running world, shows the error and returns false. A test starts once it
-   * has been graded. `run` is an earlier run of the source, which is opened in place of its start.
-   */
-  open(source: WorldSource, seed: number | undefined, run = source): boolean {
-    const { store } = this.#uses;
-    const before = { ...store.state, seed: this.wanted.seed };
-    this.wanted.request(source, seed);
-    if (this.#awaitsGrading(source, seed)) {
-      return true;
+  /** Replaces the running world, or the sleeping one, with a new one. */
+  begin(run: RunningWorld, opening: Opening): void {
+    const { store, pace } = this.#uses;
+    this.#checkpoint = undefined;
+    // This also ends a replay, which restores the mode before it.
+    this.#end();
+    // The previous world halted by itself and was not paused by the user, so play the new world.
+    if (pace.halted) {
+      pace.play();
     }
-    store.closeFailure();
-    for (const observer of store.observers) {
-      observer.leaving?.();
-    }
-    if (this.#start(run, seed, (failure) => this.wanted.giveUp(failure, before.seed))) {
-      this.#opener.opened(run);
-      return true;
-    }
-    const { failure = before.failure, givenUp = before.givenUp } = store.state;
-    store.set({ failure, givenUp });
-    return false;
-  }
-
-  /** Returns the error with which the core would refuse a source, so that a form can answer in its own words. @internal */
-  refusalOf(source: WorldSource, seed: number | undefined): Error | undefined {
-    try {
-      RunningWorld.open(this.#uses.store.platform, source, seed).free(NOT_YET);
-      return undefined;
-    } catch (error) {
-      this.recoverFrom(error);
-      return isSimulationError(error) ? error : undefined;
-    }
+    store.set({ opening });
+    pace.suggest(opening.speed);
+    this.#begin(run);
   }
 
   // --- in and out of the page ---
@@ -215,11 +129,13 @@ export class Session implements Resident {
   attach(): void {
     this.#attached = true;
     this.#absent = undefined;
+    this.#wanted().resume();
   }
 
   /** Frees the world's memory after the element has left the page. */
   detach(): void {
     this.#attached = false;
+    this.#wanted().interrupt();
     leave(this);
     this.#sleep();
   }
@@ -252,7 +168,7 @@ export class Session implements Resident {
     }
     this.#awake = true;
     if (await this.#load()) {
-      this.#advance();
+      this.#wanted().advance();
     }
   }
 
@@ -305,58 +221,33 @@ export class Session implements Resident {
     }
   }
 
-  get #whyAbsent(): string | undefined {
-    return this.#absent ?? this.#uses.store.state.refusal;
-  }
-
-  /** Starts or resumes the wanted world if that is possible now, or releases the calls of a world that has begun. */
-  #advance(): void {
-    const { store, live } = this.#uses;
-    const { wanted } = this;
-    if (!this.canOpen || !wanted.hasSource || (live.run && !wanted.holdsCalls)) {
-      return;
+  /**
+   * Restores the world from the checkpoint. Returns false if there is no checkpoint or its replay
+   * fails.
+   */
+  resume(): boolean {
+    const { store, live, status } = this.#uses;
+    if (!this.#checkpoint) {
+      return false;
     }
-    const startsAnew = wanted.isNew || !(live.run ?? this.#checkpoint);
-    if (startsAnew && this.#awaitsGrading(store.state.source, wanted.seed)) {
-      return;
-    }
-    store.platform.resumeLanguage?.();
-    if (live.run && wanted.isNew) {
-      this.#opener.reopen(store.state.source, wanted.seed);
-    } else if (live.run) {
-      wanted.releaseCalls();
-    } else if (startsAnew) {
-      this.#startWanted();
-    } else if (!this.#resume()) {
-      // The failure has listeners, which may remove the element or open another world.
-      wanted.advanceSoon();
-    }
-  }
-
-  /** True while a test is being graded. Its world then starts when the grading ends, if it is still wanted. */
-  #awaitsGrading(source: WorldSource, seed: number | undefined): boolean {
-    const grading = this.graded.prepare(source, seed);
-    void grading?.then(() => this.#advance());
-    return grading !== undefined;
-  }
-
-  #startWanted(): void {
-    const { wanted } = this;
-    const { source } = this.#uses.store.state;
-    const { seed } = wanted;
-    const giveUp = (failure: WordedFailure) => {
-      // A source whose only fault is its seed runs without that seed. Only the grading can check a test.
-      const isSeedAtFault = this.graded.includes(source)
-        ? this.refusalOf(FIRST_SCENARIO, seed)
-        : seed !== undefined && !this.refusalOf(source, undefined);
-      if (isSeedAtFault) {
-        wanted.request(source, undefined);
-      } else {
-        wanted.giveUp(failure, seed);
+    const { recording, events } = this.#checkpoint;
+    this.#checkpoint = undefined;
+    const fail = (message: () => string) => store.fail({ message, code: "core", recording });
+    try {
+      const run = RunningWorld.replay(store.platform, { recording, events });
+      this.#begin(run);
+      if (run === live.run) {
+        // Refill the journal with the earlier events.
+        live.loop?.jumped();
+        status.clear();
       }
-    };
-    if (this.#start(source, seed, giveUp)) {
-      this.#opener.opened(source);
+      if (run.seen.events < events) {
+        fail(() => say(words.taken_out, { extent: howFar(run.seen.events, events) }));
+      }
+      return true;
+    } catch (error) {
+      fail(() => say(words.not_played_again, { reason: errorText(error) }));
+      return false;
     }
   }
 
@@ -396,98 +287,6 @@ export class Session implements Resident {
     this.#end();
   }
 
-  /**
-   * Restores the world from the checkpoint. Returns false if there is no checkpoint or its replay
-   * fails.
-   */
-  #resume(): boolean {
-    const { store, live, status } = this.#uses;
-    if (!this.#checkpoint) {
-      return false;
-    }
-    const { recording, events } = this.#checkpoint;
-    this.#checkpoint = undefined;
-    const fail = (message: () => string) => store.fail({ message, code: "core", recording });
-    try {
-      const run = RunningWorld.replay(store.platform, { recording, events });
-      this.#begin(run);
-      if (run === live.run) {
-        // Refill the journal with the earlier events.
-        live.loop?.jumped();
-        status.clear();
-      }
-      if (run.seen.events < events) {
-        fail(() => say(words.taken_out, { extent: howFar(run.seen.events, events) }));
-      }
-      return true;
-    } catch (error) {
-      fail(() => say(words.not_played_again, { reason: errorText(error) }));
-      return false;
-    }
-  }
-
-  /** Creates and starts a world. On failure, calls `giveUp`, reports the error and returns false. */
-  #start(
-    source: WorldSource,
-    seed: number | undefined,
-    giveUp: (failure: WordedFailure) => void,
-  ): boolean {
-    const { store, live, pace } = this.#uses;
-    needRoom();
-    const graded = this.graded.runOf(source, seed);
-    const isUnknown =
-      !graded && isName(source) && !store.state.shipped.some(({ name }) => name === source);
-    const refusal = this.graded.takeRefusal(source, seed);
-    if (refusal || isUnknown) {
-      const reason = refusal ?? (() => say(words.no_such_scenario, { name: String(source) }));
-      const failure = this.#worded(source, { code: "scenario" }, reason);
-      giveUp(failure);
-      store.fail(failure);
-      return false;
-    }
-    let run: RunningWorld;
-    try {
-      run = RunningWorld.open(store.platform, graded?.recording ?? source, seed);
-    } catch (error) {
-      const failure = this.#failureOf(source, error);
-      giveUp(failure);
-      this.recoverFrom(error);
-      // If a recovery ran, it has already reported the failure.
-      if (!(error instanceof CoreError && live.run)) {
-        store.fail(failure);
-      }
-      return false;
-    }
-    this.wanted.accept();
-    this.#checkpoint = undefined;
-    // This also ends a replay, which restores the mode before it.
-    this.#end();
-    // The previous world halted by itself and was not paused by the user, so play the new world.
-    if (pace.halted) {
-      pace.play();
-    }
-    store.set({ graded });
-    this.#begin(run);
-    return true;
-  }
-
-  #failureOf(source: WorldSource, error: unknown): WordedFailure {
-    const advice = this.file?.text === source ? undefined : this.adviceOn(source);
-    const reason = () => advice ?? sourceError(error).replace(/^link: /, "");
-    return this.#worded(source, failureOf(error), reason);
-  }
-
-  /** Gives a failure the sentence that names its file, its link or its scenario. */
-  #worded(source: WorldSource, failure: Omit<Failure, "message">, why: () => string) {
-    const file = this.file?.text === source ? this.file.name : undefined;
-    const key = failure.path === "link" ? "link_not_opened" : "not_runnable";
-    const message = () =>
-      file === undefined
-        ? say(words[key], { reason: why() })
-        : say(words.file_not_opened, { file, reason: why() });
-    return { ...failure, message };
-  }
-
   #begin(run: RunningWorld): void {
     const { store, live, guide, display, pace } = this.#uses;
     this.#end();
@@ -496,8 +295,7 @@ export class Session implements Resident {
     live.loop = new FrameLoop(run, pace, presenter, () => this.inSight);
     live.run = run;
     this.#absent = undefined;
-    this.wanted.releaseCalls(({ movesTime }) => !movesTime);
-    this.wanted.advanceSoon();
+    this.#wanted().began();
     if (run !== live.run) {
       return;
     }
@@ -551,14 +349,6 @@ export class Session implements Resident {
   /** Records that no world will start, and rejects the waiting calls with the given reason. */
   #expectNone(why: string): void {
     this.#absent = why;
-    this.wanted.rejectCalls(why);
+    this.#uses.calls.reject(why);
   }
-}
-
-/**
- * True if the source looks like a scenario name. A file that holds only `null` or `true` counts as
- * bad JSON, not as an unknown name.
- */
-function isName(source: WorldSource): boolean {
-  return typeof source === "string" && /^(?!(null|true|false)$)[a-z][\w-]*$/i.test(source.trim());
 }

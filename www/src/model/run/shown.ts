@@ -3,7 +3,6 @@
  * parts describe different moments. A control reads the live run, because it acts on that.
  */
 
-import type { GradedRun } from "../../../pkg/raftarium.js";
 import { type JournalLine, withNotices } from "../../base/text/events/journal.js";
 import type { State } from "../state/state.js";
 import type { Frame, Shown } from "../world/frame.js";
@@ -45,17 +44,6 @@ export class Display {
 /** True while the picture shows a replay, and not the run on which the controls act. */
 export function showsReplay({ shown, showsPoster }: State): boolean {
   return shown.isCopy && !showsPoster;
-}
-
-/** Returns the graded run, unless an action has made the shown branch depart from it. */
-export function shownGraded({ graded, branches }: State): GradedRun | undefined {
-  const first = branches?.branches[0];
-  if (!graded || !first || first.id !== branches.shown) {
-    return undefined;
-  }
-  // An action before the test's end starts another branch, but a later one extends the first.
-  const isExtended = first.interventions > (graded.recording.interventions?.length ?? 0);
-  return isExtended && branches.now.events > graded.end.events ? undefined : graded;
 }
 
 /** Returns the frame for the clock and the timeline. Under a poster, they show where “Play” will begin. */

@@ -1,202 +1,429 @@
 /**
- * The run that was last asked for, and the calls that wait for it. A script's call belongs to that run: it waits in
- * order until the run has begun, and is rejected if the run's source fails or is replaced. After a failure the old run
- * goes on. Without an old run, no cluster runs until another source is asked for.
+ * Owns the question of which run is wanted. A script's call belongs to that run: it waits in order until the run has
+ * begun, and is rejected if the run's source fails or is replaced. After a failure the old run goes on. Without an old
+ * run, no cluster runs until another source is asked for.
  */
-import { NoWorldError } from "../../base/wasm/errors.js";
+import words from "../../../../src/text/en/failures.json" with { type: "json" };
+import { sourceError } from "../../base/text/failures.js";
+import { say } from "../../base/text/say.js";
+import { CoreError, isSimulationError, NoWorldError } from "../../base/wasm/errors.js";
+import { needRoom } from "../../base/wasm/load.js";
 import type { By } from "../state/activity.js";
+import { failureOf } from "../state/events.js";
+import type { Opening } from "../state/opening.js";
 import { FIRST_SCENARIO } from "../state/state.js";
 import { englishMessage, type WordedFailure } from "../state/store.js";
-import type { WorldSource } from "../world/running-world.js";
+import { RunningWorld, type WorldSource } from "../world/running-world.js";
+import type { Caller, Calls } from "./calls.js";
+import type { Host } from "./host.js";
 import type { Basics } from "./live.js";
+import { type Resolved, type Resolver, refusalOf } from "./resolver.js";
+import { NOT_YET, type Session } from "./session.js";
 
 const REPLACED = "Another source was set before the run began.";
 
-export interface Caller {
-  readonly by: By;
-  /** True for a call that steps, seeks, plays or pauses. It waits until a link has set its own moment and playback. */
-  readonly movesTime?: boolean;
+interface Request {
+  readonly opening: Opening;
+  /** The state's source before the request, to which a failure returns. */
+  readonly earlier: WorldSource;
+  /** The resolver of a source that has yet to arrive. It needs no core, and the host's resolver follows it. */
+  readonly fetch?: Resolver;
+  /** The caller of `open`. Without one, a run that replaces another is the host's. */
+  readonly by?: By | undefined;
 }
 
-interface Call extends Caller {
-  go(): void;
-  reject(error: Error): void;
+interface Resolving extends Request {
+  readonly kind: "resolving";
+  /** Aborts the resolver that is at work, if any. */
+  work?: AbortController | undefined;
 }
 
-interface Worlds {
-  /** Starts the wanted run if it can start now, or else releases the calls of a run that has begun. */
-  advance(): void;
-  /** True if a run has begun, even if it is not in memory. */
-  hasOldRun(): boolean;
-  /** True if the default scenario takes the place of a first source that fails. */
-  hasFallback(): boolean;
+type Wanted =
+  | Resolving
+  | (Request & { readonly kind: "ready"; readonly resolved: Resolved })
+  | { readonly kind: "begun" }
+  | { readonly kind: "refused" };
+
+interface Listener {
+  opened(opening: Opening, by: By | undefined): void;
+  failed(opening: Opening, by: By | undefined): void;
 }
+
+type Needs = Pick<Basics, "store" | "live"> & {
+  readonly host: Host;
+  readonly calls: Calls;
+  readonly session: Session;
+};
 
 export class WantedRun {
   /** The seed that was asked for. */
   seed: number | undefined;
-  readonly #uses: Pick<Basics, "store" | "live">;
-  readonly #worlds: Worlds;
-  /** The source to return to. It is set from a request until its run has begun or failed. */
-  #earlier: { readonly source: WorldSource } | undefined;
-  /** Identifies the request whose source is being downloaded. Several requests may share one download. */
-  #download: symbol | undefined;
-  #calls: Call[] = [];
+  readonly #uses: Needs;
+  readonly #listener: Listener;
+  #wanted: Wanted = {
+    kind: "resolving",
+    opening: { source: FIRST_SCENARIO },
+    earlier: FIRST_SCENARIO,
+  };
 
-  constructor(uses: Pick<Basics, "store" | "live">, worlds: Worlds) {
+  constructor(uses: Needs, listener: Listener) {
     this.#uses = uses;
-    this.#worlds = worlds;
+    this.#listener = listener;
   }
 
-  /** True if the state's source has been asked for, and its run has neither begun nor failed. */
-  get isNew(): boolean {
-    return this.#earlier !== undefined;
+  /** True from a request until its run has begun or failed. */
+  get isPending(): boolean {
+    return "opening" in this.#wanted;
   }
 
-  /** False while the source is being downloaded, and after the first source has failed. */
-  get hasSource(): boolean {
-    return !this.#download && this.#uses.store.state.refusal === undefined;
+  /** True while a resolver is at work. The run that is shown is about to be replaced. */
+  get isResolving(): boolean {
+    return this.#wanted.kind === "resolving" && this.#wanted.work !== undefined;
   }
 
-  get hasCalls(): boolean {
-    return this.#calls.length > 0;
+  /** True while the source itself is on its way. The state still names the earlier one. */
+  get isFetching(): boolean {
+    return "fetch" in this.#wanted;
   }
 
-  /** True if a script's call would reach the wrong run, or overtake an earlier call. */
-  get holdsCalls(): boolean {
-    return this.#isPending || this.hasCalls;
-  }
-
-  // --- the source ---
+  // --- asking for a run ---
 
   /** Asks for a run. It starts in a microtask, so a host that sets the scenario and then the seed causes one restart. */
-  request(source: WorldSource, seed: number | undefined): void {
-    this.#earlier ??= { source: this.#uses.store.state.source };
-    this.#endRefusal();
-    this.#note(source, seed);
-    this.advanceSoon();
+  request(opening: Opening, seed: number | undefined): void {
+    this.#want({ kind: "resolving", opening, earlier: this.#earlier }, seed);
+    this.#advanceSoon();
+  }
+
+  /** Asks for a source that a resolver must first fetch, such as a file. A run that has begun goes on meanwhile. */
+  fetch(opening: Opening, fetch: Resolver): void {
+    this.#want({ kind: "resolving", opening, earlier: this.#earlier, fetch }, this.seed);
+    this.resume();
   }
 
   /** Asks for another seed. A source that is on its way, or the next one after a refusal, gets that seed. */
   requestSeed(seed: number | undefined): void {
-    const { source } = this.#uses.store.state;
-    if (this.hasSource) {
-      this.request(source, seed);
+    const { store, live } = this.#uses;
+    const wanted = this.#wanted;
+    const error = live.run && seed !== undefined && this.errorIn(FIRST_SCENARIO, seed);
+    if (error) {
+      store.fail(this.#failureOf({ source: FIRST_SCENARIO }, error));
+    } else if (this.isFetching || wanted.kind === "refused") {
+      this.#want(wanted, seed);
     } else {
-      this.#note(source, seed);
+      const { file } = this.#pending ?? store.state.opening ?? {};
+      this.request({ source: store.state.source, file }, seed);
     }
   }
 
   /**
-   * Asks for a source that needs a download, which must not reject. Unless that source is replaced meanwhile, `open`
-   * then requests its run, calls `fail`, or waits for a further download.
+   * Starts a run now. If that fails, keeps the running world, shows the error and returns false. Returns true if the run
+   * must wait for the core or for its resolver. The host hears of it only if `by` is given.
    */
-  async requestAfter<T>(download: Promise<T>, open: (value: T) => unknown): Promise<void> {
-    this.#withdraw(this.seed);
-    this.#endRefusal();
-    const request = Symbol();
-    this.#download = request;
-    const value = await download;
-    if (this.#download === request) {
-      this.#download = undefined;
-      this.advanceSoon();
-      await open(value);
+  open(opening: Opening, seed: number | undefined, by?: By): boolean {
+    if (!this.#uses.session.canOpen) {
+      this.request(opening, seed);
+      return true;
+    }
+    return this.#resolve({ opening, earlier: this.#earlier, by }, seed, false);
+  }
+
+  /** Rejects the script's calls, because the host is about to give another source. */
+  replace(): void {
+    if (this.isFetching) {
+      this.#want({ kind: "begun" }, this.seed);
+      this.#advanceSoon();
+    }
+    this.#uses.calls.reject(REPLACED, "host");
+  }
+
+  /** Returns the error with which the core would refuse a source, so that a form can answer in its own words. */
+  errorIn(source: WorldSource, seed: number | undefined): Error | undefined {
+    try {
+      this.#create({ source }, seed).free(NOT_YET);
+      return undefined;
+    } catch (error) {
+      this.#uses.session.recoverFrom(error);
+      return isSimulationError(error) ? error : undefined;
     }
   }
 
-  /** Forgets the download and rejects the script's calls, because the host is about to give another source. */
-  replace(): void {
-    this.#download = undefined;
-    this.rejectCalls(REPLACED, ({ by }) => by === "host");
+  // --- calls ---
+
+  get hasCalls(): boolean {
+    return !this.#uses.calls.isEmpty;
   }
 
-  /** Records that the requested run is about to begin. */
-  accept(): void {
-    this.#earlier = undefined;
+  /** True if a call must wait for a world. The reader's presses go to the world that is shown. */
+  delays(by: By): boolean {
+    const { live, session } = this.#uses;
+    return live.run
+      ? by === "host" && (this.isPending || this.hasCalls)
+      : session.whyAbsent === undefined;
   }
 
-  /** Reports a source that can't be opened, and gives it up. */
-  fail(failure: WordedFailure): void {
-    this.giveUp(failure, this.seed);
-    this.#uses.store.fail(failure);
+  /** Calls `act` as soon as the wanted world has started. Rejects with a `NoWorldError` if it will not start. */
+  whenThere<T>(act: () => T | Promise<T>, caller: Caller = { by: "person" }): Promise<T> {
+    const { live, calls, session } = this.#uses;
+    const why = live.run ? undefined : session.whyAbsent;
+    return why === undefined ? calls.add(act, caller) : Promise.reject(new NoWorldError(why));
+  }
+
+  /**
+   * Calls `see` with the world that the element would show now. If that world is not in memory, builds it for this call
+   * only, and the host gets no event. `isNew` is true if it has never started. Throws if the source is invalid.
+   */
+  peek<T>(see: (run: RunningWorld, isNew: boolean) => T): T {
+    const { store, live, session } = this.#uses;
+    session.recover();
+    if (live.run) {
+      return see(live.run, false);
+    }
+    const opening = this.#pending ?? { source: store.state.source };
+    const checkpoint = this.#pending ? undefined : session.checkpoint;
+    const copy = checkpoint
+      ? RunningWorld.replay(store.platform, checkpoint)
+      : this.#create(opening, this.seed);
+    try {
+      copy.finishSeek();
+      return see(copy, !checkpoint);
+    } finally {
+      copy.free(NOT_YET);
+    }
+  }
+
+  // --- for the session ---
+
+  /** Starts or resumes the wanted world if that is possible now, or releases the calls of a world that has begun. */
+  advance(): void {
+    const { store, live, session } = this.#uses;
+    const wanted = this.#wanted;
+    const isAtWork = this.isFetching || this.isResolving;
+    const isSettled = live.run && !this.delays("host");
+    if (!session.canOpen || wanted.kind === "refused" || isAtWork || isSettled) {
+      return;
+    }
+    store.platform.resumeLanguage?.();
+    if (wanted.kind === "resolving" || wanted.kind === "ready") {
+      const { opening, earlier, by = live.run ? "host" : undefined } = wanted;
+      const resolved = wanted.kind === "ready" ? wanted.resolved : undefined;
+      this.#resolve({ opening, earlier, by }, this.seed, !live.run, resolved);
+    } else if (live.run) {
+      this.#release(() => true);
+    } else if (!session.checkpoint) {
+      this.request({ source: store.state.source }, this.seed);
+    } else if (!session.resume()) {
+      // The failure has listeners, which may remove the element or open another world.
+      this.#advanceSoon();
+    }
+  }
+
+  /** Makes the calls that precede a new world's first event for the host. */
+  began(): void {
+    this.#release(({ movesTime }) => !movesTime);
+    this.#advanceSoon();
+  }
+
+  /** Aborts the resolver's work, because the element has left the page. */
+  interrupt(): void {
+    if (this.#wanted.kind === "resolving") {
+      this.#wanted.work?.abort();
+      this.#wanted.work = undefined;
+    }
+  }
+
+  /** Starts to fetch the wanted source, unless that is under way. Other work begins when the session wakes. */
+  resume(): void {
+    const wanted = this.#wanted;
+    if (wanted.kind === "resolving" && wanted.fetch && !wanted.work) {
+      wanted.work = new AbortController();
+      const { signal } = wanted.work;
+      const fetched = wanted.fetch(wanted.opening, this.seed, signal);
+      this.#after(fetched, signal, (resolved) => {
+        if ("refusal" in resolved) {
+          this.#giveUp(resolved.refusal, this.seed);
+          this.#uses.store.fail(resolved.refusal);
+        } else {
+          this.request(resolved, this.seed);
+        }
+      });
+    }
+  }
+
+  /** The opening that has been asked for, unless it is still being fetched. */
+  get #pending(): Opening | undefined {
+    return "opening" in this.#wanted && !this.isFetching ? this.#wanted.opening : undefined;
+  }
+
+  get #earlier(): WorldSource {
+    const wanted = this.#wanted;
+    return "earlier" in wanted && !wanted.fetch ? wanted.earlier : this.#uses.store.state.source;
+  }
+
+  /** Changes the wanted run, and publishes it in the state. No other code writes either. */
+  #want(wanted: Wanted, seed: number | undefined): void {
+    const { store, live } = this.#uses;
+    const earlier = this.#earlier;
+    const endsRefusal = this.#wanted.kind === "refused" && wanted.kind !== "refused";
+    if (wanted !== this.#wanted) {
+      this.interrupt();
+    }
+    this.#wanted = wanted;
+    this.seed = seed;
+    store.set({ source: this.#pending?.source ?? earlier, seed: live.run?.seed ?? seed });
+    if (endsRefusal) {
+      store.set({ refusal: undefined });
+      store.closeFailure();
+    }
+  }
+
+  #after(
+    resolved: Resolved | Promise<Resolved>,
+    signal: AbortSignal,
+    use: (resolved: Resolved) => void,
+  ): void {
+    if (resolved instanceof Promise) {
+      void resolved.then((value) => this.#after(value, signal, use));
+    } else if (!signal.aborted) {
+      this.#uses.store.platform.resumeLanguage?.();
+      use(resolved);
+    }
+  }
+
+  /** Starts a request's run if its resolver has finished or answers at once, and otherwise waits for it. */
+  #resolve(
+    request: Request,
+    seed: number | undefined,
+    isFirst: boolean,
+    known?: Resolved,
+  ): boolean {
+    const { store, host } = this.#uses;
+    const work = new AbortController();
+    const resolved = known ?? host.resolve(request.opening, seed, work.signal);
+    if (resolved instanceof Promise) {
+      this.#want({ ...request, kind: "resolving", work }, seed);
+      this.#after(resolved, work.signal, (resolved) => {
+        this.#want({ ...request, kind: "ready", resolved }, seed);
+        this.advance();
+      });
+      return true;
+    }
+    const before = { ...store.state, seed: this.seed };
+    // The reader's own choice does not cancel a source that the host has given.
+    if (request.by !== "person" || !this.isFetching) {
+      this.#want({ ...request, kind: "ready", resolved }, seed);
+    }
+    if (!isFirst) {
+      store.closeFailure();
+      for (const observer of store.observers) {
+        observer.leaving?.();
+      }
+    }
+    const isOpen = this.#start(resolved, seed, (failure) => {
+      // A first source whose only fault is its seed runs without that seed.
+      if (isFirst && seed !== undefined && this.#isSeedAtFault(resolved, seed)) {
+        this.request(request.opening, undefined);
+      } else if (!this.isFetching) {
+        this.#giveUp(failure, before.seed);
+      }
+    });
+    if (isOpen) {
+      this.#listener.opened(resolved as Opening, request.by);
+    } else if (!isFirst) {
+      const { failure = before.failure, givenUp = before.givenUp } = store.state;
+      store.set({ failure, givenUp });
+      this.#listener.failed(request.opening, request.by);
+    }
+    return isOpen;
+  }
+
+  #create({ source, run = source, hasOwnSeed }: Opening, seed: number | undefined): RunningWorld {
+    return RunningWorld.open(this.#uses.store.platform, run, hasOwnSeed ? undefined : seed);
+  }
+
+  #isSeedAtFault(resolved: Resolved, seed: number): boolean {
+    return "refusal" in resolved
+      ? this.errorIn(FIRST_SCENARIO, seed) !== undefined
+      : this.errorIn(resolved.run ?? resolved.source, undefined) === undefined;
+  }
+
+  /** Creates and begins a world. On failure, calls `giveUp`, reports the error and returns false. */
+  #start(
+    opening: Resolved,
+    seed: number | undefined,
+    giveUp: (failure: WordedFailure) => void,
+  ): boolean {
+    const { store, live, session } = this.#uses;
+    needRoom();
+    if ("refusal" in opening) {
+      giveUp(opening.refusal);
+      store.fail(opening.refusal);
+      return false;
+    }
+    let run: RunningWorld;
+    try {
+      run = this.#create(opening, seed);
+    } catch (error) {
+      const failure = this.#failureOf(opening, error);
+      giveUp(failure);
+      session.recoverFrom(error);
+      // If a recovery ran, it has already reported the failure.
+      if (!(error instanceof CoreError && live.run)) {
+        store.fail(failure);
+      }
+      return false;
+    }
+    if (!this.isFetching) {
+      this.#wanted = { kind: "begun" };
+    }
+    store.set({ source: opening.source });
+    session.begin(run, opening);
+    return true;
   }
 
   /**
    * Returns to the old run's source with this seed, and rejects the calls. Call this before the failure is reported,
    * because a listener may ask for another source.
    */
-  giveUp(failure: WordedFailure, seed: number | undefined): void {
-    const { store } = this.#uses;
+  #giveUp(failure: WordedFailure, seed: number | undefined): void {
+    const { store, live, calls, session } = this.#uses;
     const reason = englishMessage(failure);
-    // Only the reader can have opened something else during a download.
-    if (this.#download) {
-      this.#withdraw(seed);
-      return;
-    }
-    this.rejectCalls(reason, ({ by }) => by === "host");
-    const hasDefaultFailed = this.isNew && store.state.source === FIRST_SCENARIO;
-    if (this.#worlds.hasOldRun()) {
-      this.#withdraw(seed);
-      this.advanceSoon();
-    } else if (this.#worlds.hasFallback() && !hasDefaultFailed) {
-      this.request(FIRST_SCENARIO, undefined);
+    calls.reject(reason, "host");
+    const hasDefaultFailed = !this.isFetching && store.state.source === FIRST_SCENARIO;
+    if (live.run ?? session.checkpoint) {
+      this.#want({ kind: "begun" }, seed);
+      this.#advanceSoon();
+    } else if (store.state.fillsWindow && !hasDefaultFailed) {
+      // Our own site never stays empty.
+      this.request({ source: FIRST_SCENARIO }, undefined);
     } else {
-      this.#earlier = undefined;
-      this.rejectCalls(reason);
+      this.#wanted = { kind: "refused" };
+      calls.reject(reason);
       store.set({ refusal: reason });
     }
   }
 
-  advanceSoon(): void {
-    queueMicrotask(() => this.#worlds.advance());
-  }
-
-  // --- the calls ---
-
-  /** Calls `act` once the run has begun. Rejects with a `NoWorldError` if that run is given up. */
-  addCall<T>(act: () => T | Promise<T>, caller: Caller): Promise<T> {
-    return new Promise((resolve, reject) => {
-      const go = async () => act();
-      this.#calls.push({ ...caller, go: () => resolve(go()), reject });
-    });
-  }
-
-  /** Makes the waiting calls in order, as long as `isDue` holds. A listener to one of them may ask for another run. */
-  releaseCalls(isDue: (caller: Caller) => boolean = () => true): void {
-    while (this.#uses.live.run && !this.#isPending && this.#calls[0] && isDue(this.#calls[0])) {
-      this.#calls.shift()?.go();
+  #failureOf(opening: Opening, error: unknown): WordedFailure {
+    const { store, host } = this.#uses;
+    const { source, file } = opening;
+    if (isName(source) && !store.state.shipped.some(({ name }) => name === source)) {
+      return refusalOf(opening, () => say(words.no_such_scenario, { name: source })).refusal;
     }
+    const advice = file === undefined ? host.adviceOn(source) : undefined;
+    const reason = () => advice ?? sourceError(error).replace(/^link: /, "");
+    return refusalOf(opening, reason, failureOf(error)).refusal;
   }
 
-  rejectCalls(reason: string, isAffected: (caller: Caller) => boolean = () => true): void {
-    const affected = this.#calls.filter(isAffected);
-    this.#calls = this.#calls.filter((call) => !isAffected(call));
-    for (const { reject } of affected) {
-      reject(new NoWorldError(reason));
-    }
+  #release(isDue: (caller: Caller) => boolean): void {
+    const { live, calls } = this.#uses;
+    calls.release((caller) => live.run !== undefined && !this.isPending && isDue(caller));
   }
 
-  get #isPending(): boolean {
-    return this.isNew || this.#download !== undefined;
+  #advanceSoon(): void {
+    queueMicrotask(() => this.advance());
   }
+}
 
-  #withdraw(seed: number | undefined): void {
-    const { source } = this.#earlier ?? this.#uses.store.state;
-    this.#earlier = undefined;
-    this.#note(source, seed);
-  }
-
-  #endRefusal(): void {
-    const { store } = this.#uses;
-    if (store.state.refusal !== undefined) {
-      store.set({ refusal: undefined });
-      store.closeFailure();
-    }
-  }
-
-  #note(source: WorldSource, seed: number | undefined): void {
-    const { store, live } = this.#uses;
-    this.seed = seed;
-    store.set({ source, seed: live.run?.seed ?? seed });
-  }
+/** True if the source looks like a scenario's name. A file that holds only `null` or `true` counts as bad JSON. */
+function isName(source: WorldSource): source is string {
+  return typeof source === "string" && /^(?!(null|true|false)$)[a-z][\w-]*$/i.test(source.trim());
 }

@@ -3,13 +3,19 @@
  * Lit.
  */
 
-import type { GradedRun, Recording, ReplicaDetail, ShippedTitle } from "../../../pkg/raftarium.js";
+import type {
+  Intervention,
+  Recording,
+  ReplicaDetail,
+  ShippedTitle,
+} from "../../../pkg/raftarium.js";
 import type { JournalLine } from "../../base/text/events/journal.js";
 import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Frame, Shown } from "../world/frame.js";
 import type { RunningWorld, WorldSource } from "../world/running-world.js";
+import type { Opening } from "./opening.js";
 import type { SharedRun } from "./shared-run.js";
 import type { Status } from "./status.js";
 import type { TimeState } from "./time-state.js";
@@ -120,8 +126,16 @@ export interface State extends TimeState {
   readonly hasUnseenStart?: boolean;
   /** The link with actions that our own site has opened. It outlasts “Start again”. @internal */
   readonly sharedRun?: SharedRun | undefined;
-  /** The graded run of a test, if the live run was opened as one. `shownGraded` says whether it still is. @internal */
-  readonly graded?: GradedRun | undefined;
+  /** The opening of the live run, or of the sleeping one. @internal */
+  readonly opening?: Opening | undefined;
+  /** True on our own site, where the element fills the window. @internal */
+  readonly fillsWindow?: boolean;
+  /** True if the element keeps its panels and branches under the button “Explain”. @internal */
+  readonly hasExplain?: boolean;
+  /** The URL of the page that shared links point to, or `undefined` if this element offers no links. @internal */
+  readonly linkBase?: string | undefined;
+  /** The actions of the figure that the dialog “Embed” is revising. @internal */
+  readonly revisedActions?: readonly Intervention[];
   /** True while `shown` is the poster's moment, and the live run waits at its start. @internal */
   readonly showsPoster?: boolean;
   /** The text of the live region. @internal */

@@ -3,13 +3,10 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { joined } from "../../base/text/say.js";
 import type { Uses } from "./modules.js";
 
-export function announceNewBranches(
-  { store, status }: Uses<"store" | "status">,
-  hasExplain: () => boolean,
-): void {
+export function announceNewBranches({ store, status }: Uses<"store" | "status">): void {
   store.observe({
     stateChanged({ branches: before }, { branches: after, panel, statusLine }) {
-      const areHidden = hasExplain() && panel === "closed";
+      const areHidden = store.state.hasExplain && panel === "closed";
       if (areHidden && before && after && !before.branches.some(({ id }) => id === after.shown)) {
         if (statusLine?.kind === "step_forwards") {
           status.show(joined("sentences", [statusLine.text, words.new_branch]), "step_forwards");

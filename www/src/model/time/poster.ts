@@ -10,7 +10,7 @@ import { frameAfterJump } from "../world/recent-notices.js";
 import type { RunningWorld } from "../world/running-world.js";
 import type { Uses } from "./modules.js";
 
-type Needs = Uses<"store" | "live" | "display" | "time">;
+type Needs = Uses<"store" | "host" | "live" | "display" | "time">;
 
 /** Reads the attribute `poster`. The seconds may have the clock's unit, and are exact to a microsecond. */
 export function posterUsIn(value: string | number | null | undefined): number | undefined {
@@ -20,10 +20,6 @@ export function posterUsIn(value: string | number | null | undefined): number | 
 }
 
 export class Poster {
-  /** Returns the time to show, if any. The element supplies it. */
-  chosenUs: () => number | undefined = () => undefined;
-  /** Called if the run can't get to that time. The element supplies it. */
-  notReached: () => void = () => undefined;
   readonly #uses: Needs;
   #copy: RunningWorld | undefined;
   /** The time for which a copy was last made. It is kept if that has failed, so that no frame tries again. */
@@ -67,7 +63,7 @@ export class Poster {
     const copy = copyAt(run, us);
     // A run by hand has a moment only at each move.
     if (!copy || copy.now.at_us + (run.scenario.by_hand ? MOVE_US - 1 : 0) < us) {
-      this.notReached();
+      this.#uses.host.posterNotReached();
     }
     return copy;
   }
@@ -86,7 +82,7 @@ export class Poster {
     const { events = 0, now_us = 0 } = live.frame?.view ?? {};
     // A link's moment wins in this way too.
     this.#isOver ||= playing || seeking !== undefined || events > 0 || now_us > 0;
-    const us = this.#isOver ? undefined : this.chosenUs();
+    const us = this.#isOver ? undefined : this.#uses.host.posterUs();
     if (us !== this.#triedUs) {
       this.#hide();
       this.#triedUs = us;

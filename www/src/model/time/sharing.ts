@@ -16,7 +16,6 @@ import { type Sort, sortNames } from "../../base/text/events/sorts.js";
 import { joined } from "../../base/text/say.js";
 import { isLink, openLink } from "../../base/wasm/load.js";
 import { payloadOf, tagOf } from "../../base/wasm/match.js";
-import type { Still } from "../../picture/canvas/still.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { showsReplay } from "../run/shown.js";
@@ -34,21 +33,13 @@ export interface Written {
   layout?: boolean;
 }
 
-type Needs = Uses<"store" | "live" | "status" | "pace" | "time">;
+type Needs = Uses<"store" | "host" | "live" | "status" | "pace" | "time">;
 
 export class Sharing {
-  /**
-   * The URL of the page that shared links point to, or `undefined` if this element offers no links.
-   */
-  base: string | undefined;
   /** The contents of the element's tag, until the first world has opened. */
   written: Written = {};
   /** The link from which the running world was opened, if any. @internal */
   openedLink: WorldSource | undefined;
-  /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
-  picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
-  /** Returns true if the side panel fits beside the stage. The element supplies it. */
-  hasRoomForPanel: () => boolean = () => false;
   readonly #uses: Needs;
   readonly #dockPanel: () => void;
 
@@ -90,7 +81,7 @@ export class Sharing {
     // If the link has no display settings, the host decides how fast the world plays, and whether it does.
     if (shared.view && !written.speed) {
       const { speed_ppm: ppm } = view;
-      pace.speed = typeof ppm === "number" ? Math.max(SPEED_MIN, ppm / 1e6) : FIRST_SPEED;
+      pace.speed = typeof ppm === "number" ? Math.max(SPEED_MIN, ppm / 1e6) : undefined;
     }
     const { isHeavy } = time;
     const plays = (shared.view && !written.paused ? !view.paused : pace.willPlay) && !isHeavy;
@@ -111,7 +102,7 @@ export class Sharing {
     });
     // Older links always name a tab, which is the narration unless their author chose another. The narration
     // also has a line below the stage, so its panel is not worth making a frame scroll.
-    if (tab && (tab !== "story" || this.hasRoomForPanel())) {
+    if (tab && (tab !== "story" || this.#uses.host.hasRoomForPanel())) {
       this.#dockPanel();
     }
     time.compareWith(view.compared ?? undefined);
@@ -126,7 +117,7 @@ export class Sharing {
     const { state } = this.#uses.store;
     const replayed = showsReplay(state) ? state.shown.run : undefined;
     const address = this.#uses.time.finishSeek() && this.address(replayed);
-    if (!address || this.base === undefined) {
+    if (!address || state.linkBase === undefined) {
       return;
     }
     if (address.fragment === undefined) {
@@ -136,7 +127,7 @@ export class Sharing {
     const lacks = address.whole
       ? ""
       : joined("sentences", [leftOutTexts()[address.left_out], words.save_all]);
-    await this.copy(`${this.base}#${address.fragment}`, lacks);
+    await this.copy(`${state.linkBase}#${address.fragment}`, lacks);
   }
 
   /**

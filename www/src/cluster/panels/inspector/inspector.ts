@@ -8,11 +8,11 @@ import type { MessageDetail, ReplicaDetail, View } from "../../../../pkg/raftari
 import { entryThatMatters } from "../../../base/wasm/committed.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
 import { COMMANDS } from "../../../model/commands.js";
-import { shownGraded } from "../../../model/run/shown.js";
 import type { Frame } from "../../../model/world/frame.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import { sameSubject } from "../../../picture/scene/subject.js";
 import { courseJson, courseJsonStyle, messageLike } from "../../controls/course-json.js";
+import { shownGraded } from "../../controls/graded.js";
 import { commandButton } from "../../ui/command-button.js";
 import { Part } from "../../ui/part.js";
 import { panel } from "../../ui/styles/panel.css.js";

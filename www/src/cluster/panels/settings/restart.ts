@@ -32,7 +32,7 @@ export function shownSeed({ run, frame, seed }: Controller): number | undefined 
 /** Opens a scenario with the shown seed. If the core refuses it, keeps the run, and returns a function that says why. */
 export function restart(controller: Controller, scenario: Scenario): (() => string) | undefined {
   const seed = shownSeed(controller);
-  const error = controller.session.refusalOf(scenario, seed);
+  const error = controller.wanted.errorIn(scenario, seed);
   if (error) {
     return () => say(words.cannot_start, { reason: shownError(error) });
   }

@@ -1,4 +1,5 @@
 /** Leads a learner through the lessons: opens their parts and pages, and records the progress. */
+
 import firstLesson from "../../../../../src/runs/lesson/chapters/01.json" with { type: "json" };
 import { readLesson } from "../../../../pkg/raftarium.js";
 import { enterCore } from "../../../base/wasm/load.js";
@@ -231,14 +232,22 @@ export class School {
 
   /** Opens a part at a step. Returns false if the loaded chapters have no such part. */
   open(place: Place, step = this.stepFrom(place, -1, 1)): boolean {
-    const source = this.#source(place);
+    const source = this.prepare({ place, step });
     if (source !== undefined) {
-      this.cancelVisit();
-      this.#beginAt(step, place);
       this.#controller.open(source);
       this.#controller.set({ coursePage: undefined });
     }
     return source !== undefined;
+  }
+
+  /** Returns the source of a part, if there is one. The guide begins the next run at the stop's step. */
+  prepare({ place, step }: Stop): WorldSource | undefined {
+    const source = this.#source(place);
+    if (source !== undefined) {
+      this.cancelVisit();
+      this.#beginAt(step, place);
+    }
+    return source;
   }
 
   /** Opens a step without the attempt that the learner has left there. */
@@ -248,16 +257,27 @@ export class School {
   }
 
   /** Opens the step that an address names. Returns false if the loaded chapters have no such part. */
-  openAt({ chapter, part, step, blind }: Destination): boolean {
+  openAt(destination: Destination): boolean {
+    const { place, step } = this.stopAt(destination);
+    return this.open(place, step);
+  }
+
+  /** Returns the step that an address names. The bare address of an exam that has all its answers begins a retake. */
+  stopAt({ chapter, part, step, blind }: Destination): Stop {
     const start = this.startOf(chapter, blind);
     if (part !== undefined) {
-      return this.open({ ...start, part }, step);
+      return { place: { ...start, part }, step };
     }
-    return chapter === EXAM ? this.sit(sittingAt(start)) : this.open(start);
+    const place = chapter === EXAM ? this.#nextQuestion(sittingAt(start)) : start;
+    return { place, step: this.stepFrom(place, -1, 1) };
   }
 
   /** Opens the first question of the exam that has no answer yet. If there is none, begins a retake. */
   sit(sitting: Sitting): boolean {
+    return this.open(this.#nextQuestion(sitting));
+  }
+
+  #nextQuestion(sitting: Sitting): Place {
     if (this.isLoaded && this.openQuestion(sitting) === undefined) {
       progress.beginRetake(sitting);
       for (const { part } of this.sectionsOf(EXAM)) {
@@ -266,7 +286,7 @@ export class School {
       }
     }
     const part = this.openQuestion(sitting) ?? 0;
-    return this.open({ chapter: EXAM, part, blind: sitting === "before" });
+    return { chapter: EXAM, part, blind: sitting === "before" };
   }
 
   /**

@@ -38,11 +38,11 @@ interface Finished {
 
 export function handOut(controller: Controller, exercise: Finished) {
   const { text, title, isWaiting, said, onSaid, onHandOut, onTry, onSkip } = exercise;
-  const { run, sharing } = controller;
+  const { run, linkBase } = controller.state;
   const fragment = fragmentOf(text);
   // Students can open a link only if the page is served over HTTP. Only then are the script and the
   // npm archive available next to the page.
-  const site = sharing.base?.startsWith("http") ? sharing.base : undefined;
+  const site = linkBase?.startsWith("http") ? linkBase : undefined;
   const say = (text: string) => {
     onHandOut();
     onSaid({ text });
@@ -71,8 +71,8 @@ export function handOut(controller: Controller, exercise: Finished) {
       ${isWaiting ? html`<button @click=${onSkip}>${words.skip_trial}</button>` : nothing}
     </div>
     ${steps.some(({ task }) => task?.solution?.length) ? html`<p class="next">${words.has_solution}</p>` : nothing}
-    ${sharing.base !== undefined && !site ? html`<p class="next">${words.no_site}</p>` : nothing}
-    ${sharing.base === undefined ? nothing : html`<p class="next">${words.grade_in_page}</p>`}
+    ${linkBase !== undefined && !site ? html`<p class="next">${words.no_site}</p>` : nothing}
+    ${linkBase === undefined ? nothing : html`<p class="next">${words.grade_in_page}</p>`}
     ${fragment === undefined ? html`<p>${words.too_long}</p>` : nothing}
     <details @focusin=${(event: Event) => (event.target as Element).localName !== "summary" && onHandOut()}>
       <summary>${words.more_ways}</summary>

@@ -21,12 +21,12 @@ export function beginPreview(
   onReturn: () => void,
 ): void {
   const { source, guide } = controller.state;
-  const { seed } = controller.session.wanted;
+  const { seed } = controller.wanted;
   const tree = controller.run?.look((world) => world.tree());
   const reopenRun = () => {
     // The dialog reads from the guide's state which task of an existing exercise is being edited.
     controller.set({ guide });
-    controller.session.open(source, seed, tree);
+    controller.wanted.open({ source, run: tree, hasOwnSeed: true }, seed);
     onReturn();
   };
   previews.set(controller, { exercise, hasSolution, reopenRun });

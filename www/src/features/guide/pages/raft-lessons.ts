@@ -141,7 +141,7 @@ export class RaftLessons extends Part {
     const { isKept, hasSkippedAnswers, hasAdded } = this.#progress;
     const isEmpty = this.#progress.isEmpty && this.controller.guide.school.work.isEmpty;
     const said = this.said ?? (hasAdded && words.progress_added);
-    const hasLinks = this.controller.sharing.base !== undefined;
+    const hasLinks = this.controller.state.linkBase !== undefined;
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.undoForget !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
@@ -167,7 +167,7 @@ export class RaftLessons extends Part {
   };
 
   readonly #copy = async () => {
-    const link = `${this.controller.sharing.base}#learn.${this.#progress.code}`;
+    const link = `${this.controller.state.linkBase}#learn.${this.#progress.code}`;
     this.said = (await copyText(link)) ? words.copied : say(words.not_copied, { link });
   };
 

@@ -91,7 +91,7 @@ function found(hunt: Hunt, search: Search, find: Find) {
     return search.grafted && hunt.weigh(search.grafted.failure, search.grafted.branch);
   };
   const show = toStage(() => hunt.show(search));
-  const copy = () => sharing.copy(`${sharing.base}#${grafted?.fragment}`);
+  const copy = () => sharing.copy(`${controller.state.linkBase}#${grafted?.fragment}`);
   return html`${steps(hunt, search, find)}
     <div class="buttons">
       <button @click=${show}>${words.show}</button>

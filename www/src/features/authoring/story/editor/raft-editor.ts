@@ -155,7 +155,7 @@ export class RaftEditor extends LitElement {
   #shareBase(event: Event): void {
     const [cluster] = event.composedPath() as { controller?: Controller }[];
     if (cluster?.controller) {
-      cluster.controller.sharing.base = this.base;
+      cluster.controller.set({ linkBase: this.base });
     }
   }
 
