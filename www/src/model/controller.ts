@@ -372,14 +372,12 @@ export class Controller extends Store {
    * source and returns true.
    */
   open(source: WorldSource, seed?: number, by: By = "person"): boolean {
-    this.poster.end();
-    return this.wanted.open({ source }, seed, by);
+    return this.#open({ source }, seed, by);
   }
 
   /** Opens the source in a file like `open`. An error names the file. @internal */
   openFile(file: string, source: WorldSource, by: By = "person"): boolean {
-    this.poster.end();
-    return this.wanted.open({ source, file }, undefined, by);
+    return this.#open({ source, file }, undefined, by);
   }
 
   /** Starts again with another seed. The actions of a recording fit only its own seed, so they are left behind. @internal */
@@ -387,6 +385,15 @@ export class Controller extends Store {
     const { run, source, wanted } = this;
     const isRecording = wanted.errorIn(source, seed) && !wanted.errorIn(source, undefined);
     this.open(run && isRecording ? run.scenario : source, seed);
+  }
+
+  #open(opening: Opening, seed: number | undefined, by: By): boolean {
+    this.poster.end();
+    if (this.session.canOpen) {
+      return this.wanted.open(opening, seed, by);
+    }
+    this.wanted.request(opening, seed);
+    return true;
   }
 
   #opened({ source }: Opening, by: By | undefined): void {

@@ -95,7 +95,7 @@ test("a figure comes from its file", async ({ page }) => {
     expect((await printed(page))[2]).toContain("One replica leads.");
   });
 
-  await test.step("a file that arrives while its element is outside the page starts on its return", async () => {
+  await test.step("an element that leaves the page during its download gets its file on its return", async () => {
     const { release, file } = heldBack(SCENARIO);
     const tag = `<raft-cluster src="a.json" paused></raft-cluster>`;
     const cluster = await show(tag, { "a.json": file });
@@ -104,7 +104,6 @@ test("a figure comes from its file", async ({ page }) => {
     const element = await cluster.elementHandle();
     await element?.evaluate((it) => it.remove());
     release();
-    await expect.poll(() => element?.evaluate((it) => (it as RaftCluster).scenario)).toBe(SCENARIO);
     expect(await seenIn(page)).toEqual([]);
     await element?.evaluate((it) => document.body.append(it));
     await expect.poll(() => seenIn(page)).toEqual([TITLE]);

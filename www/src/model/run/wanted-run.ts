@@ -117,13 +117,9 @@ export class WantedRun {
 
   /**
    * Starts a run now. If that fails, keeps the running world, shows the error and returns false. Returns true if the run
-   * must wait for the core or for its resolver. The host hears of it only if `by` is given.
+   * must wait for its resolver. The host hears of it only if `by` is given. The core must be loaded.
    */
   open(opening: Opening, seed: number | undefined, by?: By): boolean {
-    if (!this.#uses.session.canOpen) {
-      this.request(opening, seed);
-      return true;
-    }
     return this.#resolve({ opening, earlier: this.#earlier, by }, seed, false);
   }
 
