@@ -1,6 +1,7 @@
 //! A [run by hand](Scenario::by_hand): the time of its moves, and the settings and actions that it refuses.
 
 use raftarium_sentence::{Text, display_in_english, sentence};
+use serde::Serialize;
 
 use super::action::Action;
 use super::concern::Concern;
@@ -14,6 +15,36 @@ include!(concat!(env!("OUT_DIR"), "/refused.rs"));
 
 /// The virtual time that each move of a run by hand takes, in microseconds.
 pub const MOVE_US: u64 = 10_000;
+
+/// The features that a run has. The run refuses the actions of any other, with its [`NotByHand`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[expect(clippy::struct_excessive_bools, reason = "they are separate features")]
+pub struct Offers {
+    /// True if clocks run, and can be changed. Otherwise a replica or a client times out only by an action.
+    pub clocks: bool,
+    /// True if links carry the messages, and can be cut or slowed. Otherwise each message waits for an action.
+    pub links: bool,
+    /// True if a disk can take time.
+    pub slow_disks: bool,
+    /// True if clients can send requests by themselves.
+    pub workload: bool,
+    /// True if leases, pre-vote and check quorum can be switched on.
+    pub timed_extensions: bool,
+}
+
+impl Offers {
+    /// Returns the feature that an action needs, if the run lacks it.
+    pub(crate) fn refusal(self, action: &Action) -> Option<NotByHand> {
+        NotByHand::of_action(action).filter(|feature| match feature {
+            NotByHand::TimedExtension => !self.timed_extensions,
+            NotByHand::Clocks => !self.clocks,
+            NotByHand::Links => !self.links,
+            NotByHand::SlowDisk => !self.slow_disks,
+            NotByHand::Workload => !self.workload,
+        })
+    }
+}
 
 /// A feature that a run by hand does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +73,7 @@ impl NotByHand {
     }
 
     /// Returns the feature for which a run by hand refuses an action, if it does.
-    pub(crate) fn of_action(action: &Action) -> Option<Self> {
+    fn of_action(action: &Action) -> Option<Self> {
         match *action {
             Action::Tick { .. }
             | Action::JumpClock { .. }
@@ -71,6 +102,18 @@ impl NotByHand {
 display_in_english!(NotByHand);
 
 impl Scenario {
+    /// Returns the features that a run of this scenario has.
+    pub fn offers(&self) -> Offers {
+        let is_timed = !self.by_hand;
+        Offers {
+            clocks: is_timed,
+            links: is_timed,
+            slow_disks: is_timed,
+            workload: is_timed,
+            timed_extensions: is_timed,
+        }
+    }
+
     /// Returns the virtual time that an action from outside takes, in microseconds. It is zero unless the run is by
     /// hand.
     pub fn move_us(&self) -> u64 {
@@ -151,7 +194,7 @@ impl TimedAction {
         if !scenario.by_hand {
             return self.validate(scenario.total());
         }
-        let checked = match NotByHand::of_action(&self.action) {
+        let checked = match scenario.offers().refusal(&self.action) {
             Some(feature) => Err(feature.error(self.action.name())),
             None => validate_action(&self.action, scenario.total()),
         };

@@ -24,7 +24,7 @@ use serde::Serialize;
 use self::trace::Notice;
 use super::property::violation::Violation;
 use super::scenario::{
-    DiskSettings, LinkQuality, Protocol, Rule, SnapshotSettings, Timers, Workload,
+    DiskSettings, LinkQuality, Offers, Protocol, Rule, SnapshotSettings, Timers, Workload,
 };
 
 /// The state of the world at one moment, without the messages (see [`MessageView`]) and without the details
@@ -40,6 +40,8 @@ pub struct View {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(target_family = "wasm", tsify(optional))]
     pub by_hand: bool,
+    /// The features that this run has.
+    pub offers: Offers,
     /// The running leader of the highest term.
     pub leader: Option<ReplicaId>,
     /// All replicas, in the order of their numbers.

@@ -30,6 +30,7 @@ impl World {
             now_us: self.now_us,
             events: self.events,
             by_hand: self.scenario.by_hand,
+            offers: self.scenario.offers(),
             leader: self.leader(),
             replicas: (self.servers.iter())
                 .map(|server| replica_view(self, server))

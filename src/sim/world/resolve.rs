@@ -14,7 +14,7 @@ use crate::client::{Client, QUEUE_MAX};
 use crate::network::packet::Whereabouts;
 use crate::scenario::action::{Action, MessageId, Target};
 use crate::scenario::concern::Named;
-use crate::scenario::{NotByHand, WORKING_CLIENTS_MAX, clocks_together};
+use crate::scenario::{WORKING_CLIENTS_MAX, clocks_together};
 use crate::server::{Server, TermLeader, target_membership};
 use crate::view::{Endpoint, RoleKind, Status};
 
@@ -28,9 +28,7 @@ pub(super) fn resolve(
     if let Some(feature) = world.scenario.rules.refusal(&action) {
         return Err(Refused::NeedsNoOp(feature));
     }
-    if world.scenario.by_hand
-        && let Some(feature) = NotByHand::of_action(&action)
-    {
+    if let Some(feature) = world.scenario.offers().refusal(&action) {
         return Err(Refused::NotByHand(feature));
     }
     match &mut action {
