@@ -186,7 +186,7 @@ export const COMMANDS = {
     label: ({ selected }, on) =>
       on?.kind === "replica" && selected.includes(on.id) ? words.deselect : words.select,
     help: () => words.select_help,
-    enabled: ({ run }, on) => on?.kind === "replica" && !run?.scenario.by_hand,
+    enabled: ({ run }, on) => on?.kind === "replica" && run?.offers.links !== false,
     run: (controller, on) => {
       if (on?.kind === "replica") {
         controller.toggle(on.id);
@@ -195,7 +195,7 @@ export const COMMANDS = {
   },
   healAll: {
     ...named("heal_all", "h"),
-    enabled: ({ run }) => !run?.scenario.by_hand,
+    enabled: ({ run }) => run?.offers.links !== false,
     run: (controller) => void controller.attempt({ heal_all: {} }),
   },
   olderEntries: {

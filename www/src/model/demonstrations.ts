@@ -26,7 +26,7 @@ const LOSES_A_WRITE = "ignores-older-log";
 /** At this moment, the new leader's first AppendEntries is on its way to the follower whose log differs. */
 const REPAIR = { scenario: "log-repair", us: 545_000, leader: 1 };
 
-/** These demonstrations let the cluster go on by itself, which a run by hand does not. */
+/** These demonstrations let the cluster go on by itself, which needs clocks. */
 const NEED_TIME: readonly DemonstrationName[] = [
   "crash",
   "write",
@@ -45,7 +45,7 @@ export function perform(name: DemonstrationName, controller: Controller): void {
   if (!controller.time.finishSeek()) {
     return;
   }
-  const isPossible = !(controller.run?.scenario.by_hand && NEED_TIME.includes(name));
+  const isPossible = controller.run?.offers.clocks !== false || !NEED_TIME.includes(name);
   let said = isPossible ? DEMONSTRATIONS[name](controller) : undefined;
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
     said = joined("sentences", [words.anew, DEMONSTRATIONS[name](controller) ?? ""]);

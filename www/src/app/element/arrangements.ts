@@ -188,7 +188,7 @@ function messageRows(controller: Controller, plan: Plan) {
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
-      ${isOnTop(plan) ? html`<raft-faults .controller=${controller} ?hidden=${controller.state.run?.scenario.by_hand}></raft-faults>` : help}
+      ${isOnTop(plan) ? html`<raft-faults .controller=${controller} ?hidden=${controller.state.run?.offers.links === false}></raft-faults>` : help}
     </div>
     ${isOnTop(plan) ? nothing : lineRow(controller, plan)}
   </div>`;

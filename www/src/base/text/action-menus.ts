@@ -51,7 +51,7 @@ export function replicaActions(
   const it = { replica: id };
   const running = status === "running";
   const crashed = status === "crashed";
-  const isTimed = !view.by_hand;
+  const { clocks, links } = view.offers;
   const cuts = view.cuts.filter(({ from, to }) => from === id || to === id).length;
   const isolated = cuts >= 2 * (view.replicas.length - 1);
   const jump = say(words.jump_clock_line, { ticks: JUMP_TICKS });
@@ -82,19 +82,19 @@ export function replicaActions(
         line(words.time_out_line, words.time_out_what, { time_out: it }),
       running &&
         role === "leader" &&
-        !isTimed &&
+        !clocks &&
         line(byHand.heartbeat, words.heartbeat_what, { heartbeat: it }),
       running &&
-        isTimed &&
+        clocks &&
         line(jump, words.jump_clock_what, { jump_clock: { ...it, ticks: JUMP_TICKS } }),
       running &&
-        isTimed &&
+        clocks &&
         line(stall, words.stall_clock_what, { stall_clock: { ...it, for_us: STALL_US } }),
     ]),
     ...under(words.group_network, [
-      !isolated && isTimed && line(words.isolate_line, words.isolate_what, { isolate: it }),
+      !isolated && links && line(words.isolate_line, words.isolate_what, { isolate: it }),
       cuts > 0 && line(words.rejoin_line, words.rejoin_what, { rejoin: it }),
-      isTimed &&
+      links &&
         selected.includes(id) &&
         selected.length < view.replicas.length &&
         partitionItem(selected),
@@ -143,7 +143,7 @@ export function messageActions({ id: message, held }: InFlight, view: View): Act
     line(words.drop_line, words.drop_what, { drop: { message } }),
     line(words.duplicate_line, words.duplicate_what, { duplicate: { message } }),
     line(words.deliver_line, words.deliver_what, { deliver: { message } }),
-    !held && !view.by_hand && line(words.hold_line, words.hold_what, { hold: { message } }),
+    !held && view.offers.links && line(words.hold_line, words.hold_what, { hold: { message } }),
     held && line(words.release_line, words.release_what, { release: { message } }),
   ]);
 }
@@ -157,7 +157,7 @@ export function clientActions({ id: client, away, current }: ClientView, view: V
   });
   return [
     ...under(words.group_client, [
-      Boolean(view.by_hand && current) &&
+      Boolean(!view.offers.clocks && current) &&
         !away &&
         line(byHand.time_out, words.wake_what, { wake: { client } }),
       !away && line(words.leave_line, words.leave_what, { leave: { client } }),

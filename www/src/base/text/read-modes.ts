@@ -14,9 +14,9 @@ export const readModeNames = () =>
 export type ReadModeName = keyof ReturnType<typeof readModeNames>;
 
 /** Returns the labels of the modes that a run can use. A lease needs a clock that runs. */
-export function offeredReadModes(isTimed: boolean): Partial<Record<ReadModeName, string>> {
+export function offeredReadModes(hasLeases: boolean): Partial<Record<ReadModeName, string>> {
   const { lease, ...others } = readModeNames();
-  return isTimed ? { ...others, lease } : others;
+  return hasLeases ? { ...others, lease } : others;
 }
 
 /** The default bound on the drift between two clocks: one per cent. */

@@ -77,9 +77,9 @@ export function situationOf(view: View, slowTimers = "", steady = false): Situat
 const SLOW_TIMEOUT_US = 1_000_000;
 
 /** Returns a warning if the election timers are as long as lessons make them, or else an empty string. */
-export function slowTimersText({ timing, by_hand }: View, tickUs: number): string {
+export function slowTimersText({ timing, offers }: View, tickUs: number): string {
   const timeoutUs = (timing.election_timeout_ticks_min ?? 0) * tickUs;
-  return by_hand || timeoutUs < SLOW_TIMEOUT_US
+  return !offers.clocks || timeoutUs < SLOW_TIMEOUT_US
     ? ""
     : say(words.slow_timers, { timeout: duration(timeoutUs) });
 }
@@ -150,7 +150,7 @@ function withoutLeader(
   }
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
   return asking.length === 0
-    ? withRemedy(slowTimers) || (view.by_hand ? byHand.nobody_asks : words.nobody_asks)
+    ? withRemedy(slowTimers) || (view.offers.clocks ? words.nobody_asks : byHand.nobody_asks)
     : joined("sentences", [
         say(words.asking, {
           count: asking.length,

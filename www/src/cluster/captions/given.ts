@@ -89,7 +89,7 @@ export function givenByScenario(
       if (typeof on === "object") {
         return { step, endUs, restUs: endUs, arrival: event };
       }
-      if (scenario.by_hand) {
+      if (!run.offers.clocks) {
         // No time passes until the next move.
         return { step, endUs, restUs: endUs };
       }

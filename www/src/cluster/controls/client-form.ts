@@ -210,8 +210,8 @@ export class RaftClientForm extends Part {
 
   #replayButton() {
     const view = this.controller.state.frame?.view;
-    // A run that has stopped cannot play, and the reader of a run by hand has made each step.
-    if (!this.hasStage || view?.violation || view?.by_hand) {
+    // A replay lets time run, which a run that has stopped cannot do.
+    if (!this.hasStage || view?.violation || !view?.offers.clocks) {
       return nothing;
     }
     return html`<button class="replay plain" aria-label=${narratorWords.replay} title=${narratorWords.replay}
@@ -229,7 +229,7 @@ export class RaftClientForm extends Part {
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
     const modes = {
       as_set: controls.as_in_the_settings,
-      ...offeredReadModes(!this.controller.run?.scenario.by_hand),
+      ...offeredReadModes(this.controller.run?.offers.timed_extensions ?? true),
     };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}

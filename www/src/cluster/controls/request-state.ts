@@ -51,8 +51,9 @@ export function requestState(
   { frame, playing, isStepping, run, line }: State,
   unsent?: Operation,
 ): RequestState | undefined {
+  const hasClocks = frame?.view.offers.clocks ?? true;
   // A user who steps needs no hint at “Play”.
-  const goesOn = playing || Boolean(isStepping || frame?.view.by_hand);
+  const goesOn = playing || isStepping || !hasClocks;
   // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
   const client = frame && lastAsked(frame.view);
@@ -60,7 +61,7 @@ export function requestState(
     return underWay ?? (unsent && sent(unsent));
   }
   const { id, current, latest } = client;
-  const state = current ? sentOnce(current, goesOn) : latest?.ending && ended(latest.ending);
+  const state = current ? sentOnce(current, goesOn) : latest?.ending && ended(latest.ending, hasClocks);
   const named = (text: unknown) => text && shown(words.of_client, { client: clientName(id), text });
   return state && id !== PERSON
     ? { ...state, text: named(state.text), brief: named(state.brief) }
@@ -159,12 +160,12 @@ function copiesState(run: RunningWorld, view: View, sequence: number) {
 }
 
 /** Describes a request that was answered or given up. */
-function ended(ending: Notice): RequestState {
+function ended(ending: Notice, hasClocks: boolean): RequestState {
   const { what } = ending;
   if ("answered" in what) {
-    const { operation, answer, took_us, by_hand } = what.answered;
+    const { operation, answer, took_us } = what.answered;
     const state = answered(operation, answer);
-    return by_hand ? state : { ...state, took: say(words.took, { time: duration(took_us) }) };
+    return hasClocks ? { ...state, took: say(words.took, { time: duration(took_us) }) } : state;
   }
   const operation = "gave_up" in what && what.gave_up.new_client && what.gave_up.operation;
   const pair = operation && "put" in operation && bold(operation.put.key, operation.put.value);

@@ -34,7 +34,7 @@ export class RaftToolsMenu extends Part {
 export function toolLines(part: Part, { full, tabbed }: Equipment) {
   // An element without a stage has no menu “View”, so its table is here.
   const { controller } = part;
-  if (full && controller.run?.scenario.by_hand) {
+  if (full && controller.run?.offers.links === false) {
     return tabbed ? panelLines(part) : nothing;
   }
   return html`${full ? partitionLines(controller) : tableLine(controller)}

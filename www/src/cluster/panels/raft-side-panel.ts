@@ -194,12 +194,14 @@ export class RaftSidePanel extends Part {
         return nothing;
       case "table":
         return html`<raft-table .controller=${controller}></raft-table>`;
-      case "settings":
+      case "settings": {
+        const { workload = true, links = true, slow_disks = true } = controller.run?.offers ?? {};
         return html`<raft-start-panel .controller=${controller}></raft-start-panel>
-          <raft-workload-panel .controller=${controller} ?hidden=${controller.run?.scenario.by_hand}></raft-workload-panel>
+          <raft-workload-panel .controller=${controller} ?hidden=${!workload}></raft-workload-panel>
           <raft-protocol-panel .controller=${controller}></raft-protocol-panel>
           <raft-membership-panel .controller=${controller}></raft-membership-panel>
-          <raft-network-panel .controller=${controller} ?hidden=${controller.run?.scenario.by_hand}></raft-network-panel>`;
+          <raft-network-panel .controller=${controller} ?hidden=${!links && !slow_disks}></raft-network-panel>`;
+      }
       case "legend":
         // Only links name this tab. A dialog would take the focus from the page around the element.
         return html`<raft-help docked .controller=${controller} .hasList=${this.closable}></raft-help>`;

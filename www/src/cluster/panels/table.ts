@@ -97,7 +97,7 @@ export class RaftTable extends Part {
       <td class="check">
         <input
           type="checkbox"
-          ?hidden=${view.by_hand}
+          ?hidden=${!view.offers.links}
           aria-label=${say(words.select, { name })}
           .checked=${this.controller.state.selected.includes(id)}
           @change=${select}

@@ -121,7 +121,7 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
     case "entry":
       return undefined;
     case "link":
-      return view.by_hand
+      return !view.offers.links
         ? undefined
         : {
             title: say(menuWords.link_title, {

@@ -237,8 +237,8 @@ export class RaftStageA11y extends LitElement {
 
 function links({ view }: Frame): Item[] {
   const count = view.replicas.length;
-  // A large cluster lists only its faulty links, and usually has none. A run by hand has no actions on links.
-  if (view.by_hand || (count > LINKED_MAX && view.cuts.length + view.clogs.length === 0)) {
+  // A large cluster lists only its faulty links, and usually has none.
+  if (!view.offers.links || (count > LINKED_MAX && view.cuts.length + view.clogs.length === 0)) {
     return [];
   }
   return pairsOf(count)

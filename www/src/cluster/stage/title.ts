@@ -17,8 +17,8 @@ export function titleOf(state: State): string {
     return translated(shipped?.title ?? "");
   }
   // A run that was made by hand still has the title of the scenario with which it began.
-  const isByHand = run.recorded.length > 0 && !mayNarrateRecording(state);
-  return isByHand ? "" : translated(run.scenario.title);
+  const isReadersOwn = run.recorded.length > 0 && !mayNarrateRecording(state);
+  return isReadersOwn ? "" : translated(run.scenario.title);
 }
 
 /** Returns the line below a poster, if the figure shows one. */

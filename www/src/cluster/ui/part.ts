@@ -11,7 +11,7 @@ export abstract class Part extends LitElement implements Observer {
 
   /**
    * The state fields that the part renders. By default, a state change causes a render only if it
-   * affects one of these fields or `instruments`.
+   * affects one of these fields, `instruments` or `run`.
    */
   static readonly draws: readonly (keyof State)[] = [];
 
@@ -57,11 +57,11 @@ export abstract class Part extends LitElement implements Observer {
 
   stateChanged(before: State, after: State): void {
     const { draws } = this.constructor as typeof Part;
-    // Always render when the instruments or the kind of run change, because they decide the buttons and tabs of many
-    // parts. They change rarely.
+    // Always render when the instruments or the run change, because they decide the buttons and tabs of many parts.
+    // They change rarely.
     if (
       before.instruments !== after.instruments ||
-      before.run?.scenario.by_hand !== after.run?.scenario.by_hand ||
+      before.run !== after.run ||
       draws.some((name) => before[name] !== after[name])
     ) {
       this.requestUpdate();

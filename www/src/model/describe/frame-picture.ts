@@ -49,7 +49,7 @@ export function framePicture(
   const isFast =
     playing &&
     !reducedMotion &&
-    !view.by_hand &&
+    view.offers.clocks &&
     (!isFollowable(tempo) || Boolean(narrator?.isFast));
   const scene = sceneOf(frame, run.details, {
     parts,

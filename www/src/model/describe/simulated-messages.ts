@@ -34,7 +34,7 @@ export function messagesOf(
   { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step, pointed = [] }: SceneOptions,
 ): Message[] {
   const { view, messages: rows, nowUs } = frame;
-  if (view.by_hand) {
+  if (!view.offers.links) {
     return waitingMessages(frame, details, pointed, hidesTerms);
   }
   const isWorded =

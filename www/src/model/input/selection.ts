@@ -102,7 +102,7 @@ export class Selection {
   /** Selects a replica, or takes it out of the selection. */
   toggle(replica: number): void {
     // The selection serves only to partition the network.
-    if (this.#uses.live.run?.scenario.by_hand) {
+    if (this.#uses.live.run?.offers.links === false) {
       return;
     }
     this.#uses.poster.enter();

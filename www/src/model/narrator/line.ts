@@ -206,7 +206,7 @@ function startText(run: RunningWorld, view: View): string | undefined {
   if (written !== undefined) {
     return say(panels.other_seed_below, { written, seed: run.seed });
   }
-  if (view.by_hand) {
+  if (!view.offers.clocks) {
     return run.nextActionUs === Infinity ? byHand.opening : undefined;
   }
   return awaitsFirstElection(view) ? words.opening : undefined;

@@ -15,7 +15,7 @@ import { CoreError, errorText, isSimulationError, NoWorldError } from "../../bas
 import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js";
 import type { By } from "../state/activity.js";
 import { type Failure, failureOf } from "../state/events.js";
-import { FIRST_SCENARIO, OF_NEW_WORLD, offers } from "../state/state.js";
+import { FIRST_SCENARIO, OF_NEW_WORLD, suits } from "../state/state.js";
 import type { WordedFailure } from "../state/store.js";
 import { branchesNow, NO_TIME } from "../state/time-state.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "../world/running-world.js";
@@ -503,10 +503,8 @@ export class Session implements Resident {
     }
     // Switch from the inspector to the narration tab, because the inspected item belonged to the
     // previous world.
-    const isOffered = (name: string) =>
-      offers({ ...store.state, run }, name) || !run.scenario.by_hand;
     const { tab: shownTab, stageMode } = store.state;
-    const tab = shownTab !== "inspect" && isOffered(shownTab) ? shownTab : "story";
+    const tab = shownTab !== "inspect" && suits(run, shownTab) ? shownTab : "story";
     store.set({
       ...OF_NEW_WORLD,
       ...branchesNow(run, store.state),
@@ -514,7 +512,7 @@ export class Session implements Resident {
       run,
       seed: run.seed,
       tab,
-      stageMode: isOffered(stageMode) ? stageMode : "ring",
+      stageMode: suits(run, stageMode) ? stageMode : "ring",
     });
     // Register the world as in memory. This frees worlds if too many are out of view, and may free
     // the new world itself.

@@ -46,10 +46,14 @@ export type SearchMode = "break" | "goal" | "certainty";
 /** The instruments that let time run. */
 const TIMED: readonly string[] = ["search", "comparison"] satisfies Instrument[];
 
+/** True unless the tab or view with this name needs a feature that the run lacks. */
+export function suits(run: RunningWorld | undefined, name: string): boolean {
+  return run?.offers.clocks !== false || !TIMED.includes(name);
+}
+
 /** True unless the name is an instrument's tab or view, and the element has no instruments or the run does not suit it. */
 export function offers({ instruments, run }: State, name: string): boolean {
-  const suits = !(run?.scenario.by_hand && TIMED.includes(name));
-  return (instruments !== undefined && suits) || !isInstrument(name);
+  return (instruments !== undefined && suits(run, name)) || !isInstrument(name);
 }
 
 /** Links store these names, so the tab of the narration stays `story`. */

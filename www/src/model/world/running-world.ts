@@ -8,6 +8,7 @@ import type {
   Intervention,
   MessageSummary,
   Notice,
+  Offers,
   Recording,
   Scenario,
   SeekProgress,
@@ -102,6 +103,8 @@ export class RunningWorld {
   /** The host's handle on the world. It throws a `NoWorldError` once the world is gone. */
   readonly simulation: Simulation;
   readonly scenario: DeepRequired<Scenario>;
+  /** The features that the run has. Each control asks for the one that it needs. @internal */
+  readonly offers: Offers;
   /** True for the run of a table of logs whose leaders write no opening no-op, which is not a bug. */
   readonly omitsNoOps: boolean;
   readonly seed: number;
@@ -147,6 +150,7 @@ export class RunningWorld {
     this.simulation = handleOn(core, this);
     this.details = new DetailCache((see) => this.enter(see));
     this.scenario = core.scenario() as DeepRequired<Scenario>;
+    this.offers = core.view().offers;
     this.omitsNoOps =
       this.scenario.flaw !== undefined && omitsNoOps({ ...this.scenario, rules: [] });
     this.seed = core.seed;

@@ -40,13 +40,12 @@ export class RaftProtocolPanel extends Part {
     if (!view) {
       return nothing;
     }
-    const { protocol, timing, snapshots } = view;
-    return view.by_hand
-      ? html`${this.#protocol(protocol, false)} ${this.#snapshots(snapshots)}`
-      : html`${this.#protocol(protocol, true)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance()}`;
+    const { offers, timing, snapshots } = view;
+    return html`${this.#protocol(view)} ${offers.clocks ? this.#timing(timing) : nothing}
+      ${this.#snapshots(snapshots)} ${offers.links ? this.#chance() : nothing}`;
   }
 
-  #protocol(protocol: DeepRequired<Protocol>, isTimed: boolean) {
+  #protocol({ protocol, offers }: DeepRequired<View>) {
     const set = (change: Partial<Protocol>) => {
       const changed = withProtocol<Protocol>(protocol, change);
       this.#attempt({ set_protocol: { replica: undefined, protocol: changed } });
@@ -57,8 +56,8 @@ export class RaftProtocolPanel extends Part {
       <h2 id="protocol">${words.protocol}</h2>
       <p class="muted">${words.protocol_about}</p>
       <div class="fields" role="group" aria-labelledby="protocol">
-        ${isTimed ? checkField(words.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote })) : nothing}
-        ${isTimed ? checkField(words.check_quorum, protocol.check_quorum, (check_quorum) => set({ check_quorum })) : nothing}
+        ${offers.timed_extensions ? checkField(words.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote })) : nothing}
+        ${offers.timed_extensions ? checkField(words.check_quorum, protocol.check_quorum, (check_quorum) => set({ check_quorum })) : nothing}
         ${choiceField(
           words.entries_go_to,
           protocol.replication,
@@ -77,7 +76,7 @@ export class RaftProtocolPanel extends Part {
           { max: 16_384, step: "any" },
           (kibi) => set({ window_bytes: Math.round(kibi * 1024) }),
         )}
-        ${choiceField(words.reads, readModeName(reads), offeredReadModes(isTimed), (name) =>
+        ${choiceField(words.reads, readModeName(reads), offeredReadModes(offers.timed_extensions), (name) =>
           set({ reads: readModeOf(name, drift) }),
         )}
         ${
@@ -91,7 +90,7 @@ export class RaftProtocolPanel extends Part {
             : nothing
         }
         ${
-          isTimed
+          offers.clocks
             ? numberField(
                 words.requests_wait_ms,
                 protocol.request_wait_us / 1000,

@@ -87,10 +87,10 @@ export class RaftStartPanel extends Part {
       <details>
       <summary>${words.restart_more}</summary>
       <div class="fields">
-        ${view.by_hand ? nothing : numberField(words.tick_ms, tick_us / 1000, { min: 0.1, max: 10_000, step: "any" }, (ms) => this.#set({ tick_us: Math.round(ms * 1000) }))}
+        ${view.offers.clocks ? numberField(words.tick_ms, tick_us / 1000, { min: 0.1, max: 10_000, step: "any" }, (ms) => this.#set({ tick_us: Math.round(ms * 1000) })) : nothing}
         ${this.#flawField(flaws)}
       </div>
-      ${view.by_hand ? nothing : timingNote(timing, delaysOf(run, view))}
+      ${view.offers.clocks ? timingNote(timing, delaysOf(run, view)) : nothing}
       </details>
       <p class="buttons">
         <button class="primary" @click=${start}>${words.restart}</button>

@@ -139,7 +139,8 @@ export function withControl(move: Move, step: Step, world: Simulation): Move | u
     return move;
   }
   if ("drop_all" in action) {
-    return world.view().by_hand && step.may.includes("drop_all") ? move : undefined;
+    // Only messages that wait for their delivery have the button “Drop all”.
+    return !world.view().offers.links && step.may.includes("drop_all") ? move : undefined;
   }
   const menu = menusFor(action, world).find(({ items }) =>
     offeredIn(step, items).some((item) => isSameMove(item.action, action)),

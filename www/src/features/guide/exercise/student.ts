@@ -98,7 +98,7 @@ export function exerciseButtons({ guide, run }: GuidedController, state: GuideSt
 
   // In a student's own cluster the right moment to act may come later, so time can run before the first move.
   const other =
-    isFresh && !run?.scenario.by_hand
+    isFresh && run?.offers.clocks !== false
       ? { label: words.let_time_run, icon: playIcon, act: () => guide.letRun() }
       : { label: guideWords.start_again, icon: restartIcon, act: () => guide.resume() };
   const main =

@@ -99,6 +99,7 @@ export async function tryNumbers(
     inCopy(original.recording, original.recording.seed, (world) =>
       replicasAt(world, opening.endUs),
     );
+  const { links } = inCopy(original.recording, original.recording.seed, (it) => it.view().offers);
   const tasks = gradedTasks(original as Script).map(({ step, task }) => {
     const written = task.solution.map(({ at_us, do: action }) => ({
       at_us,
@@ -106,9 +107,8 @@ export async function tryNumbers(
       leader: undefined,
     }));
     const moves = way?.step === step ? way.moves : written;
-    // A solution that refers to a message by its ID cannot be replayed with another seed, except in a run by hand.
-    const namesMessages =
-      !original.recording.scenario.by_hand && JSON.stringify(moves).includes('"message":');
+    // Links deliver in another order with another seed, so a message's ID then means another message.
+    const namesMessages = links && JSON.stringify(moves).includes('"message":');
     const fits = moves.length > 0 && !namesMessages;
     // A written solution may name a replica by its role, which no button does.
     const controls = moves === written ? undefined : (original as Script).steps[step];
