@@ -415,7 +415,7 @@ export class Controller extends Store {
       this.#status.show(runSummary(actions, this.run) ?? "", "summary");
     }
     const isLinked = this.sharing.showAsLinked(source);
-    if (this.run?.scenario.by_hand && !this.state.seeking && this.run.call("dueAt") === undefined) {
+    if (!this.state.seeking && this.run?.enter(this.run.timekeeping.awaitsMove)) {
       // There is no move to replay. The next scenario plays, if this one would have.
       this.pace.continueAs({ kind: "halted" });
       return;

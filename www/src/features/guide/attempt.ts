@@ -17,7 +17,6 @@ import { operationText } from "../../base/text/names.js";
 import { pressesOf } from "../../base/text/presses.js";
 import { joined, say } from "../../base/text/say.js";
 import { enterCore } from "../../base/wasm/load.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Controller } from "../../model/controller.js";
 import type { Did } from "../../model/state/activity.js";
@@ -110,7 +109,7 @@ export class Attempt {
 
   /** True if no time runs between the moves. Each move is then judged at once. */
   get #isByHand(): boolean {
-    return Boolean(this.#playback.run?.scenario.by_hand);
+    return this.#playback.run?.timekeeping.by === "moves";
   }
 
   get #deadEnds() {
@@ -505,7 +504,8 @@ export class Attempt {
   /** Plays to the next move of the solution, or to the end of the task. */
   #showOn(task: Task): void {
     const [next] = this.#toShow;
-    this.#playback.runUntil(next ? next.at_us - (this.#isByHand ? MOVE_US : 0) : task.until_us);
+    const moveUs = this.#playback.run?.timekeeping.moveUs ?? 0;
+    this.#playback.runUntil(next ? next.at_us - moveUs : task.until_us);
   }
 
   /**

@@ -3,7 +3,6 @@ import { css, html } from "lit";
 import words from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import { type Action, isCalled } from "../../../pkg/raftarium.js";
 import { counted, joined, say } from "../../base/text/say.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import { RaftNetwork } from "../../cluster/panels/network/raft-network.js";
 import { clusterRoot } from "../../cluster/ui/cluster-root.js";
 import { scrollable } from "../../cluster/ui/scrollable.js";
@@ -59,7 +58,7 @@ export class RaftGuideNetwork extends RaftNetwork {
       return html``;
     }
     const { task } = guide.lesson.steps[guide.at] ?? {};
-    const left = task && Math.max(0, Math.floor((task.until_us - frame.nowUs) / MOVE_US));
+    const left = task && Math.max(0, Math.floor((task.until_us - frame.nowUs) / run.timekeeping.moveUs));
     const limit =
       left !== undefined &&
       !guide.solved &&

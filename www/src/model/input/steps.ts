@@ -85,7 +85,7 @@ export class Steps {
         const messages = run.call("messages");
         const wasVisible = to === "visible" && watchNext(store.state, run);
         if (live.loop?.step() === Due.None) {
-          const isTurn = run.scenario.by_hand && !live.frame?.view.violation;
+          const isTurn = run.enter(run.timekeeping.awaitsMove) && !live.frame?.view.violation;
           status.show(isTurn ? byHand.your_turn : due);
           return;
         }

@@ -4,7 +4,6 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Intervention, Moment, Recording } from "../../../pkg/raftarium.js";
 import { pressesOf, pressText } from "../../base/text/presses.js";
 import { say } from "../../base/text/say.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import type { Narrator } from "../narrator/narrator.js";
 import type { Uses } from "../time/modules.js";
 
@@ -28,7 +27,7 @@ export function undoLastPress(
       return;
     }
     const { after_events: events, at_us } = press[0];
-    const moment = { events, at_us: run.scenario.by_hand ? at_us - MOVE_US : at_us };
+    const moment = { events, at_us: at_us - run.timekeeping.moveUs };
     const { branches, room } = run.call("branches");
     const figureBranch = branches[placeOf(figure, run.call("tree"))]?.id;
     const restoresFigure = figureBranch !== undefined && firstDiffersAt(moment, done, figure);

@@ -8,7 +8,6 @@ import type { JournalLine } from "../../base/text/events/journal.js";
 import { keepPairs, operationText, seconds } from "../../base/text/names.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { joined, say, translated } from "../../base/text/say.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { captionsAt, mayNarrateRecording, narrationSeed } from "../state/captions.js";
 import type { State } from "../state/state.js";
@@ -77,9 +76,9 @@ export function counterOf({ line, run }: State, room: NarratorRoom | undefined) 
 export function lineOf(
   state: State,
   room: NarratorRoom | undefined,
-  flow: NarratorFlow | undefined,
-  replay: Replay | undefined,
-  recalled: Fact | undefined,
+  flow?: NarratorFlow,
+  replay?: Replay,
+  recalled?: Fact,
 ): Line | undefined {
   const fact = (replay ?? flow)?.queue.fact ?? recalled;
   if (fact && (replay || recalled || flow?.waits)) {
@@ -93,10 +92,6 @@ export function lineOf(
     return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };
   }
   const { run, frame } = state;
-  const hasRoom = room?.line === "reserved" || (room?.line === "on_demand" && run?.done.length);
-  if (run && frame?.view.by_hand && frame.view.events > 0 && hasRoom) {
-    return run.look(() => moveLine(state, run, frame.view));
-  }
   if (!run || !frame || room?.line !== "reserved") {
     return undefined;
   }
@@ -118,11 +113,21 @@ export function lineOf(
   return { kind, text, names: [], caption, captionNumber };
 }
 
+/** Returns the line of a run that keeps time by moves. */
+export function lineOfMoves(state: State, room: NarratorRoom | undefined): Line | undefined {
+  const { run, frame } = state;
+  const hasRoom = room?.line === "reserved" || (room?.line === "on_demand" && run?.done.length);
+  return run && frame?.view.events && hasRoom
+    ? run.look(() => moveLine(state, run, frame.view))
+    : lineOf(state, room);
+}
+
 /** Returns the captions that the latest move has reached, or else that move's own sentence. */
 function moveLine(state: State, run: RunningWorld, view: View): Line {
   const steps = captionsAt(state, view.events);
   const reached = steps.length > 0 ? run.call("story") : [];
-  const captions = steps.filter((_, at) => (reached[at]?.at_us ?? -1) > view.now_us - MOVE_US);
+  const beforeUs = view.now_us - run.timekeeping.moveUs;
+  const captions = steps.filter((_, at) => (reached[at]?.at_us ?? -1) > beforeUs);
   const caption = keepPairs(
     joined(
       "sentences",

@@ -1,7 +1,6 @@
 /** Replays the recorded moves of a run by hand, one at a time, and stops after the last. */
 import words from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import { readingMs } from "../../base/text/reading.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import type { Flow } from "../run/pace.js";
 import type { Uses } from "../time/modules.js";
 import type { Frame } from "../world/frame.js";
@@ -52,7 +51,7 @@ export class MovesFlow implements Flow {
     const { store, status, pace } = this.#uses;
     const neededMs = this.#owner.waits()
       ? readingMs(store.state.line?.text ?? "")
-      : MOVE_US / 1000 / speed;
+      : this.#run.timekeeping.moveUs / 1000 / speed;
     this.#shownMs += elapsedMs;
     this.isWaiting = this.#shownMs < neededMs;
     if (this.isWaiting) {

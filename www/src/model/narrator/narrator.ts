@@ -16,7 +16,7 @@ import { lastAsked } from "../world/details.js";
 import type { RunningWorld, When } from "../world/running-world.js";
 import { isSlowMotion } from "../world/speed.js";
 import { NarratorFlow } from "./flow.js";
-import { lineOf } from "./line.js";
+import { lineOf, lineOfMoves } from "./line.js";
 import { MovesFlow } from "./moves-flow.js";
 import { Topics } from "./notes.js";
 import { captionGoal, figureEndUs, hasSettled } from "./plot.js";
@@ -110,7 +110,7 @@ export class Narrator {
   }
 
   get #isByHand(): boolean {
-    return Boolean(this.#uses.live.run?.scenario.by_hand);
+    return this.#uses.live.run?.timekeeping.by === "moves";
   }
 
   /** True while time hurries too fast for single messages to be seen. */
@@ -325,7 +325,10 @@ export class Narrator {
   #publish(): void {
     const { store, live } = this.#uses;
     const state = store.state.showsPoster ? stateAt(store.state, store.state.shown) : store.state;
-    const line = lineOf(state, this.room, this.#flow, this.#replay?.replay, this.slide?.fact);
+    const line =
+      state.run?.timekeeping.by === "moves"
+        ? lineOfMoves(state, this.room)
+        : lineOf(state, this.room, this.#flow, this.#replay?.replay, this.slide?.fact);
     const fields = ["text", "kind", "captionNumber", "move"] as const;
     if (fields.some((field) => line?.[field] !== state.line?.[field])) {
       store.set({ line });
@@ -341,7 +344,8 @@ export class Narrator {
     const { events = 0, now_us = 0 } = live.frame?.view ?? {};
     this.#seen = { events, at_us: now_us };
     if (this.room && this.#state !== "unattended") {
-      this.voice.follow(notices, this.room);
+      // The sentence of a move has all its notices, and comes one frame after them.
+      this.voice.follow(this.#isByHand && this.room.line !== "none" ? [] : notices, this.room);
     }
     if (this.room?.line === "on_demand" && this.#flow?.isDormant) {
       this.on("script");

@@ -41,9 +41,7 @@ export class Voice {
     if (statusLine?.kind === "step_forwards") {
       return;
     }
-    // The sentence of a move has all its notices, and comes one frame after them.
-    const news = live.frame?.view.by_hand && room.line !== "none" ? [] : notices;
-    this.#unsaid = [...this.#unsaid, ...news.filter(isMilestone)]
+    this.#unsaid = [...this.#unsaid, ...notices.filter(isMilestone)]
       .filter((notice) => isNewsBeside(line, notice))
       .slice(-SENTENCES_MAX);
     const invites = this.#invitation !== "" && !this.#hasInvited && !holdsTime(line);

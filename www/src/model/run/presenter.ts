@@ -80,10 +80,9 @@ export class Presenter implements FrameSink {
     const { store, live, pace } = this.#uses;
     this.#recent = withRecent(this.#recent, notices, nowUs);
     const seen = this.#run.enter((world) => ({ view: world.view(), messages: world.messages() }));
-    // The loop's clock may run on, but no time passes between the moves of a run by hand.
     const frame = {
       ...seen,
-      nowUs: seen.view.by_hand ? seen.view.now_us : nowUs,
+      nowUs: this.#run.timekeeping.frameUs(seen.view, nowUs),
       recent: this.#recent,
     };
     live.frame = frame;
@@ -116,7 +115,7 @@ export class Presenter implements FrameSink {
     status.expire(frame);
     const showsOnlyTime = store.state.panel === "closed" && pace.quiet.isSettled(pace.speed);
     const intervalMs = showsOnlyTime ? QUIET_PANELS_MS : PANELS_MS;
-    const hasMoved = frame.view.by_hand && notices.length > 0;
+    const hasMoved = this.#run.timekeeping.showsMove(notices);
     if (!pace.playing || this.#hasNews || hasMoved || nowMs - this.#panelsMs >= intervalMs) {
       this.#hasNews = false;
       this.#panelsMs = nowMs;
@@ -218,7 +217,7 @@ export class Presenter implements FrameSink {
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { store, status, pace } = this.#uses;
     if (!pace.isHalting) {
-      const goesOn = pace.playing || (view.by_hand && notices.length > 0);
+      const goesOn = pace.playing || this.#run.timekeeping.showsMove(notices);
       this.#harm = goesOn ? this.#harmIn(view, notices) : undefined;
     }
     const harm = this.#harm;

@@ -3,7 +3,6 @@
  * its link and the host notice nothing.
  */
 import { isSimulationError } from "../../base/wasm/errors.js";
-import { MOVE_US } from "../../base/wasm/move.js";
 import type { State } from "../state/state.js";
 import { copyAt } from "../world/copy-at.js";
 import { frameAfterJump } from "../world/recent-notices.js";
@@ -65,8 +64,7 @@ export class Poster {
   /** Returns a copy of a run for the poster, on screen or on paper. The caller frees the copy. */
   copyOf(run: RunningWorld, us: number): RunningWorld | undefined {
     const copy = copyAt(run, us);
-    // A run by hand has a moment only at each move.
-    if (!copy || copy.now.at_us + (run.scenario.by_hand ? MOVE_US - 1 : 0) < us) {
+    if (!copy || copy.now.at_us < run.timekeeping.momentUs(us)) {
       this.notReached();
     }
     return copy;

@@ -31,6 +31,7 @@ import { playedTo } from "./copies.js";
 import { DetailCache } from "./detail-cache.js";
 import type { Clock } from "./platform.js";
 import { forASlice } from "./slices.js";
+import { type Timekeeping, timekeepingOf } from "./timekeeping.js";
 import type { Trace } from "./trace.js";
 import { handleOn } from "./world-handle.js";
 
@@ -105,6 +106,8 @@ export class RunningWorld {
   readonly scenario: DeepRequired<Scenario>;
   /** The features that the run has. Each control asks for the one that it needs. @internal */
   readonly offers: Offers;
+  /** @internal */
+  readonly timekeeping: Timekeeping;
   /** True for the run of a table of logs whose leaders write no opening no-op, which is not a bug. */
   readonly omitsNoOps: boolean;
   readonly seed: number;
@@ -151,6 +154,7 @@ export class RunningWorld {
     this.details = new DetailCache((see) => this.enter(see));
     this.scenario = core.scenario() as DeepRequired<Scenario>;
     this.offers = core.view().offers;
+    this.timekeeping = timekeepingOf(core);
     this.omitsNoOps =
       this.scenario.flaw !== undefined && omitsNoOps({ ...this.scenario, rules: [] });
     this.seed = core.seed;
