@@ -3,7 +3,6 @@
 import { checkFigure } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
-import { MOVE_US } from "../../src/base/wasm/move.js";
 import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
 import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
@@ -59,7 +58,7 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
     "R4 receives heartbeat (term 1) from R1, and rejects it: its term is over",
   );
   expect(lab.answer).toBe("Saved x = 1");
-  expect(lab.view.now_us).toBe(lines.length * MOVE_US);
+  expect(lab.view.now_us).toBe(lines.length * lab.simulation.moveUs);
 });
 
 test("the line explains a redirect, a late entry, and why Figure 8's entry is not committed", ({
@@ -110,7 +109,7 @@ test("steps, “Undo”, branches and links go move by move", ({ lab }) => {
   expect(controller.state.status).toBe(
     "Undone: The message “vote granted” from R3 to R1 is delivered.",
   );
-  expect([lab.view.now_us, lab.view.leader]).toEqual([4 * MOVE_US, undefined]);
+  expect([lab.view.now_us, lab.view.leader]).toEqual([40_000, undefined]);
 
   controller.steps.previous();
   lab.drawFrame();

@@ -3,11 +3,11 @@
  * file uses no element.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
+import { type Goal, isCalled, type Lesson, type Offers, type Recording } from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
 import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
-import { MOVE_US } from "../../../base/wasm/move.js";
+import { inCopy } from "../../../model/world/copies.js";
 import type { Script } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
 import {
@@ -35,8 +35,15 @@ const USUAL_BY_HAND: readonly Group[] = ["crash", "timers", "heartbeat", "wake",
 /** The actions applied to a run, in order. */
 export type Done = NonNullable<Recording["interventions"]>;
 
+/** The core's facts about the exercise's kind of run. */
+interface RunKind {
+  readonly offers: Offers;
+  /** The virtual time that an action takes. It is chosen this long before it occurs. */
+  readonly moveUs: number;
+}
+
 /** The run that an exercise is made from, captured when the dialog was opened. */
-export interface Basis {
+export interface Basis extends RunKind {
   readonly recording: Recording;
   readonly done: Done;
   readonly opening: Opening | undefined;
@@ -52,7 +59,7 @@ export interface Original {
   readonly fromUs: number;
 }
 
-export interface Draft {
+export interface Draft extends RunKind {
   /** The exercise that the draft changes. Everything that the form does not show is taken from it. */
   readonly original: Original | undefined;
   readonly title: string;
@@ -68,7 +75,6 @@ export interface Draft {
   readonly write: string;
   readonly may: readonly string[];
   readonly actions: number | undefined;
-  readonly isByHand: boolean;
   /** The time limit. In a run by hand, it limits the moves. */
   readonly seconds: number;
   readonly hints: readonly string[];
@@ -76,23 +82,20 @@ export interface Draft {
 }
 
 export function basisOf(run: Recording, shownUs: number): Basis {
+  const kind = inCopy(run.scenario, run.seed, (it) => ({ offers: it.view().offers, moveUs: it.moveUs }));
   const opening = openingOf(run);
-  const recording = opening ? withActionsAfter(opening, run) : withoutUnplayedMoves(run, shownUs);
+  const [first] = run.interventions ?? [];
+  const playedUs = first ? first.at_us - kind.moveUs : shownUs;
+  const recording = opening ? withActionsAfter(opening, run) : withoutUnplayedMoves(run, playedUs);
   const nowUs = Math.max(Math.round(shownUs), opening?.endUs ?? 0);
-  return { recording, done: recording.interventions ?? [], opening, nowUs };
+  return { ...kind, recording, done: recording.interventions ?? [], opening, nowUs };
 }
 
 /** Leaves out the opening moves of a run by hand that the teacher has not played, since no student would. */
-function withoutUnplayedMoves(run: Recording, shownUs: number): Recording {
-  const { scenario, interventions: [first] = [] } = run;
-  const endUs = first ? usBefore(first, run) : shownUs;
-  const actions = scenario.actions?.filter(({ at_us }) => at_us <= endUs);
+function withoutUnplayedMoves(run: Recording, playedUs: number): Recording {
+  const { scenario } = run;
+  const actions = scenario.actions?.filter(({ at_us }) => at_us <= playedUs);
   return scenario.by_hand && actions ? { ...run, scenario: { ...scenario, actions } } : run;
-}
-
-/** Returns the time at which an action was chosen. A move of a run by hand occurs later. */
-export function usBefore({ at_us }: Done[number], { scenario }: Recording): number {
-  return scenario.by_hand ? at_us - MOVE_US : at_us;
 }
 
 /** Returns the exercise as the text of a lesson file. */
@@ -149,14 +152,14 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
  * first of them, or where the teacher took over.
  */
 export function freshDraft(basis: Basis): Draft {
-  const { recording, done: all, opening, nowUs } = basis;
+  const { recording, done: all, opening, nowUs, offers, moveUs } = basis;
   const before = opening?.actions ?? 0;
   const done = all.slice(before);
   const isByHand = Boolean(recording.scenario.by_hand);
-  const fromUs = opening?.endUs ?? (done[0] ? usBefore(done[0], recording) : nowUs);
+  const fromUs = opening?.endUs ?? (done[0] ? done[0].at_us - moveUs : nowUs);
   const tookS = ((done.at(-1)?.at_us ?? fromUs) - fromUs) / 1e6;
   const moves = Math.min(MOVES.most, Math.max(MOVES.usual, 2 * done.length));
-  const used = groupsFor(isByHand).filter(
+  const used = groupsFor(offers).filter(
     (group) =>
       (isByHand && USUAL_BY_HAND.includes(group)) ||
       mainActions(done).some(({ action }) => ALLOWED[group].some((name) => isCalled(action, name))),
@@ -173,9 +176,10 @@ export function freshDraft(basis: Basis): Draft {
       (group) => ALLOWED[group],
     ),
     actions: undefined,
-    isByHand,
+    offers,
+    moveUs,
     seconds: isByHand
-      ? (moves * MOVE_US) / 1e6
+      ? (moves * moveUs) / 1e6
       : Math.max(SECONDS, Math.ceil(tookS) + SPARE_SECONDS),
     hints: [],
     ownSeed: false,
@@ -183,7 +187,7 @@ export function freshDraft(basis: Basis): Draft {
 }
 
 /** Returns the teacher's last put that a goal can name, or else an example. */
-export function lastWrite({ done, opening }: Basis): string {
+function lastWrite({ done, opening }: Basis): string {
   const puts = done
     .slice(opening?.actions)
     .flatMap(({ action }) =>
@@ -197,14 +201,14 @@ export function lastWrite({ done, opening }: Basis): string {
 
 /**
  * Converts a task of an existing exercise into a draft for editing. Uses the task of the step
- * `shown`, or else the first task. `stepsUs` has the times of the steps, and `write` is used unless
- * the goal has its own. Returns `undefined` if the exercise has no graded task.
+ * `shown`, or else the first task. `stepsUs` has the times of the steps, and `basis` is the exercise's
+ * run. Returns `undefined` if the exercise has no graded task.
  */
 export function draftOf(
   lesson: Lesson,
   shown: number,
   stepsUs: readonly number[],
-  write: string,
+  basis: Basis,
 ): Draft | undefined {
   const tasks = gradedTasks(lesson as Script);
   const chosen = tasks.find(({ step }) => step === shown) ?? tasks[0];
@@ -221,10 +225,11 @@ export function draftOf(
     fromUs,
     before: lesson.recording.interventions?.length ?? 0,
     goal,
-    write: nameOf(goal)?.write ?? write,
+    write: nameOf(goal)?.write ?? lastWrite(basis),
     may: step.may,
     actions,
-    isByHand: Boolean(lesson.recording.scenario.by_hand),
+    offers: basis.offers,
+    moveUs: basis.moveUs,
     seconds: (until_us - fromUs) / 1e6,
     hints,
     ownSeed: lesson.own_seed ?? false,

@@ -5,7 +5,7 @@ import words from "../../../../../src/text/en/exercise.json" with { type: "json"
 import { seconds } from "../../../base/text/names.js";
 import { type ActionContext, pressesOf, pressText } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
-import { type Basis, type Draft, goalText, MOVES, usBefore } from "./draft.js";
+import { type Basis, type Draft, goalText, MOVES } from "./draft.js";
 import {
   type GoalName,
   type Group,
@@ -65,7 +65,7 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
     <label class="field">
       <span>${words.goal}</span>
       <select name="goal">
-        ${[...goalNamesFor(draft.isByHand), "own" as const].map((name) => {
+        ${[...goalNamesFor(draft.offers), "own" as const].map((name) => {
           const text = goalText(name, draft);
           return html`<option value=${name} .selected=${live(name === values.goal)}>
             ${isReached(name) ? say(words.reached, { goal: text }) : text}
@@ -99,7 +99,7 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
     <div class="field">
       <span id="may">${words.may}</span>
       <fieldset aria-labelledby="may" title=${words.may_about}>
-        ${[...new Set([...groupsFor(draft.isByHand), ...values.may])].map(
+        ${[...new Set([...groupsFor(draft.offers), ...values.may])].map(
           (name) => html`<label>
             <input type="checkbox" name="may" value=${name} .checked=${live(values.may.includes(name))} /> ${words.allowed[name]}
           </label>`,
@@ -107,7 +107,7 @@ export function fields({ beginnings, values, draft, isReached, onChange }: Form)
         ${others.length > 0 ? html`<span class="muted">${say(words.also_allowed, { names: others.join(", ") })}</span>` : nothing}
       </fieldset>
     </div>
-    ${draft.isByHand ? movesField(values) : limitFields(values)}
+    ${draft.offers.clocks ? limitFields(values) : movesField(values)}
     <label class="field">
       <span>${words.hints}</span>
       <textarea name="hints" rows="2" .value=${live(values.hints)}></textarea>
@@ -164,7 +164,7 @@ export interface Beginning {
  * `chosen` is an earlier choice, which is offered again.
  */
 export function beginningsOf(
-  { recording, done, opening, nowUs }: Basis,
+  { done, opening, nowUs, moveUs }: Basis,
   first: Draft,
   chosen: Values["beginning"] | undefined,
   run: ActionContext,
@@ -173,7 +173,7 @@ export function beginningsOf(
   const actions = own
     .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
     .map((press) => {
-      const fromUs = usBefore(press[0], recording);
+      const fromUs = press[0].at_us - moveUs;
       const text = say(words.before, { time: seconds(fromUs), action: pressText(press, run) });
       return { before: done.indexOf(press[0]), fromUs, text };
     });

@@ -3,7 +3,7 @@
  * condition.
  */
 import type words from "../../../../../src/text/en/exercise.json";
-import type { Goal } from "../../../../pkg/raftarium.js";
+import type { Goal, Offers } from "../../../../pkg/raftarium.js";
 
 export type GoalName = keyof typeof words.goals;
 
@@ -30,9 +30,9 @@ const GOALS: Record<Exclude<GoalName, "own">, (write: string) => Goal> = {
 export type KnownGoal = keyof typeof GOALS;
 export const GOAL_NAMES = Object.keys(GOALS) as readonly KnownGoal[];
 
-/** Returns the predefined goals that suit a run. In a run by hand, nothing can hold for a while. */
-export function goalNamesFor(isByHand: boolean): readonly KnownGoal[] {
-  return GOAL_NAMES.filter((name) => !isByHand || !goalOf(name, "").hold);
+/** Returns the predefined goals that suit a run. Without clocks, nothing can hold for a while. */
+export function goalNamesFor({ clocks }: Offers): readonly KnownGoal[] {
+  return GOAL_NAMES.filter((name) => clocks || !goalOf(name, "").hold);
 }
 
 /** True if the goal is about a write, which the goal's text names. */
@@ -83,13 +83,10 @@ export const ALLOWED: Record<Group, readonly string[]> = {
   disks: ["forget_vote", "lose_entries"],
 };
 
-const ONLY_BY_HAND: readonly Group[] = ["heartbeat", "wake", "tidy"];
-const NEVER_BY_HAND: readonly Group[] = ["links", "messages"];
-
-/** Returns the groups that suit a run. */
-export function groupsFor(isByHand: boolean): Group[] {
-  const unsuited = isByHand ? NEVER_BY_HAND : ONLY_BY_HAND;
-  return (Object.keys(ALLOWED) as Group[]).filter((group) => !unsuited.includes(group));
+/** Returns the groups that suit a run. Some only do the work of the clocks or the links that a run lacks. */
+export function groupsFor({ clocks, links }: Offers): Group[] {
+  const suits: Partial<Record<Group, boolean>> = { heartbeat: !clocks, wake: !clocks, tidy: !links, links, messages: links };
+  return (Object.keys(ALLOWED) as Group[]).filter((group) => suits[group] ?? true);
 }
 
 /**

@@ -18,7 +18,6 @@ import {
   draftOf,
   fileOf,
   freshDraft,
-  lastWrite,
   withGoal,
 } from "./draft.js";
 import { isExercise } from "./exercise.js";
@@ -266,7 +265,7 @@ export class RaftExerciseDialog extends Part {
 
   /** True if the teacher's actions reach this goal, and the goal is not reached without them. */
   #isReached(name: GoalName): boolean {
-    const at = goalNamesFor(this.draft.isByHand).indexOf(name as KnownGoal);
+    const at = goalNamesFor(this.draft.offers).indexOf(name as KnownGoal);
     return isSeen(this.reached[at]) && !isSeen(this.alone[at]);
   }
 
@@ -315,7 +314,7 @@ export class RaftExerciseDialog extends Part {
     this.#hasOwnText = kept !== undefined && !(name && withGoal(name, kept).say === kept.say);
     this.draft = kept ?? freshDraft(basis);
     this.#look(basis);
-    const reached = goalNamesFor(this.draft.isByHand).find((name) => this.#isReached(name));
+    const reached = goalNamesFor(this.draft.offers).find((name) => this.#isReached(name));
     if (!kept && reached) {
       this.draft = withGoal(reached, this.draft);
       this.#look(basis);
@@ -356,7 +355,7 @@ export class RaftExerciseDialog extends Part {
     }
     return run?.look(() => {
       const lesson = readLesson(plain(source) as string);
-      return draftOf(lesson, guide?.at ?? 0, stepsUs(lesson), lastWrite(basis));
+      return draftOf(lesson, guide?.at ?? 0, stepsUs(lesson), basis);
     });
   }
 
@@ -364,7 +363,7 @@ export class RaftExerciseDialog extends Part {
   #look(basis: Basis): void {
     const { draft } = this;
     const goals = [
-      ...goalNamesFor(draft.isByHand).map((name) => goalOf(name, draft.write)),
+      ...goalNamesFor(draft.offers).map((name) => goalOf(name, draft.write)),
       draft.goal,
     ];
     const lengthUs = Math.round(draft.seconds * 1e6);

@@ -25,7 +25,7 @@ import type { Subject } from "../../../picture/scene/subject.js";
 import { isSameMove } from "../fairness.js";
 import type { Script, Step } from "../guide-state.js";
 import { offeredIn } from "../offered.js";
-import { type Basis, type Draft, fileOf, usBefore } from "./draft.js";
+import { type Basis, type Draft, fileOf } from "./draft.js";
 
 /** A student's press. */
 export interface Move {
@@ -61,7 +61,7 @@ export function repeatAsStudent(basis: Basis, draft: Draft): Repetition {
     const presses = pressesOf(basis.done.slice(draft.before));
     const misled = new Map<number, Target>();
     for (const press of presses.filter(([{ at_us }]) => at_us <= (step?.task?.until_us ?? 0))) {
-      goOn(world, Math.max(usBefore(press[0], basis.recording), draft.fromUs));
+      goOn(world, Math.max(press[0].at_us - basis.moveUs, draft.fromUs));
       for (const wanted of isOver() ? [] : wantedFor(press, world.view(), misled)) {
         const move = step && withControl(wanted, step, world);
         lacksControl ||= !move;

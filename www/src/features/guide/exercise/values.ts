@@ -2,7 +2,6 @@
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import { errorText, isSimulationError } from "../../../base/wasm/errors.js";
-import { MOVE_US } from "../../../base/wasm/move.js";
 import { type Draft, MOVES } from "./draft.js";
 import {
   ALLOWED,
@@ -30,7 +29,7 @@ export interface Values {
   readonly may: readonly Group[];
   readonly actions: string;
   readonly seconds: string;
-  /** The limit of a run by hand, in place of `seconds`. */
+  /** The limit of a run without clocks, in place of `seconds`. */
   readonly moves: string;
   readonly hints: string;
   readonly ownSeed: boolean;
@@ -48,7 +47,7 @@ export function valuesOf(draft: Draft): Values {
     may: (Object.keys(ALLOWED) as Group[]).filter((group) => isAllowed(group, draft.may)),
     actions: String(draft.actions ?? ""),
     seconds: String(draft.seconds),
-    moves: String(Math.floor(Math.round(draft.seconds * 1e6) / MOVE_US)),
+    moves: draft.offers.clocks ? "" : String(Math.floor(Math.round(draft.seconds * 1e6) / draft.moveUs)),
     hints: draft.hints.join("\n"),
     ownSeed: draft.ownSeed,
   };
@@ -69,7 +68,7 @@ export function draftWith(values: Values, first: Draft): Draft {
     write: write.includes("=") ? write : first.write,
     may: [...new Set([...checked, ...withoutGroups(first.may)])],
     actions: values.actions === "" ? undefined : Number(values.actions),
-    seconds: first.isByHand ? (Number(values.moves) * MOVE_US) / 1e6 : Number(values.seconds),
+    seconds: first.offers.clocks ? Number(values.seconds) : (Number(values.moves) * first.moveUs) / 1e6,
     hints: values.hints
       .trim()
       .split(/\s*\n\s*/)
