@@ -140,9 +140,17 @@ export class Controller extends Store {
     return this.#live.frame;
   }
 
-  /** True on our own site until the user's first request. “Put” is then the stressed button, and not “Play”. @internal */
-  get stressesPut(): boolean {
-    return this.fillsWindow && !this.state.hasRequested && !this.run?.scenario.by_hand;
+  /** The stressed button. On our own site it is “Put” until the user's first request. A run by hand has none. @internal */
+  get stressed(): "put" | "play" | undefined {
+    if (this.run?.scenario.by_hand) {
+      return undefined;
+    }
+    return this.fillsWindow && !this.state.hasRequested ? "put" : "play";
+  }
+
+  /** True if a panel stands beside the stage, so that the timeline needs the room of other controls. @internal */
+  get hasPanelBeside(): boolean {
+    return this.state.panel !== "closed" || Boolean(this.run?.scenario.by_hand);
   }
 
   // --- time ---

@@ -162,7 +162,7 @@ export class RaftClientForm extends Part {
         autocomplete="off" autocapitalize="off" spellcheck="false"
         @input=${this.#valueTyped} @keydown=${onEnter(put)} />
       <div class="verbs">
-        <button class="verb ${this.controller.stressesPut ? "primary" : ""}" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+        <button class="verb ${this.controller.stressed === "put" ? "primary" : ""}" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
         <button class="verb" aria-label=${get} title=${words.get_about} data-short=${words.get_short} @click=${() => this.send({ get: { key } })}>
           <span>${get}</span>
         </button>

@@ -99,7 +99,7 @@ export class RaftTransport extends Part {
       commandButton(command, controller, { icon, named: false });
     const play = commandButton(COMMANDS.play, controller, {
       icon: playing ? pauseIcon : playIcon,
-      kind: controller.stressesPut || frame?.view.by_hand ? "play" : "play primary",
+      kind: controller.stressed === "play" ? "play primary" : "play",
     });
     const restart = this.restarts
       ? commandButton(RESTART_FIGURE, controller, {
@@ -114,12 +114,10 @@ export class RaftTransport extends Part {
       return html`<div class="buttons">${play} ${restart}</div>
         <p class="pace"><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></p>`;
     }
-    // Beside the panel, the timeline needs the room of the word.
-    const named = controller.state.panel === "closed" && !frame?.view.by_hand;
     const undo = commandButton(COMMANDS.undo, controller, {
       icon: undoIcon,
       kind: "undo quiet",
-      named,
+      named: !controller.hasPanelBeside,
     });
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>

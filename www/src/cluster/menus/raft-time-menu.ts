@@ -132,8 +132,7 @@ export class RaftTimeMenu extends Part {
     const time = seconds(clockFrame(controller.state)?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
     const waits = this.hasSwitch ? narratorSwitch(controller) : nothing;
-    // Beside an open panel, the timeline needs the room.
-    const isInMenu = controller.state.panel !== "closed" || controller.run?.scenario.by_hand;
+    const isInMenu = controller.hasPanelBeside;
     const lines = html`${timeLines(controller)}${isInMenu ? waits : nothing}`;
     return html`${isInMenu ? nothing : waits}${speedLine(controller)}${menu(say(words.time_now, { time }), lines, face)}`;
   }
