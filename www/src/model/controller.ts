@@ -98,7 +98,7 @@ export class Controller extends Store {
       this.narrator.acted(by);
       if (by === "person") {
         this.requests.form?.acted(action);
-        this.guide?.acted({ acted: { action } });
+        this.guide?.acted(action);
       }
     });
     const time = new TimeTravel({ store, live, pace, actions });

@@ -52,7 +52,7 @@ class Tab {
 
   leaveFor(where: "a reload" | "the laboratory" | "the list"): void {
     const { guide, controller, state } = this.learner;
-    this.#address = state.place ? placeText(state.place, state.at) : SHEET;
+    this.#address = state.place ? placeText(state.place, state.at) : this.#address;
     if (where === "a reload") {
       controller.session.detach();
       this.learner = this.#load();
@@ -96,8 +96,8 @@ class Tab {
   }
 
   #openAddress(): void {
-    if (this.#address === SHEET) {
-      this.learner.controller.open(SHEET);
+    if (this.#address.startsWith("{")) {
+      this.learner.controller.open(this.#address);
     } else {
       this.learner.open(this.#address);
     }
@@ -295,3 +295,30 @@ test(
     expect([learner.state.place?.part, learner.state.chosen]).toEqual([0, []]);
   }),
 );
+
+test("a refused put is no move, and a put to a replica keeps that replica", async () => {
+  const task = { goal: { leaders: 2 }, until_us: 200_000 };
+  const tab = new Tab(
+    JSON.stringify({
+      title: "By hand",
+      recording: { scenario: { replicas: 3, by_hand: true }, seed: 1, behaviour: 4 },
+      steps: [{ at_us: 0, say: "Two leaders.", may: ["timers"], task }],
+    }),
+  );
+  const recorded = () => tab.learner.simulation.recording().interventions?.map((it) => it.action);
+  const put = (key: string) =>
+    tab.learner.controller.requests.submit({ put: { key, value: "1" } }, { target: 3 });
+  tab.learner.play({ time_out: { replica: 1 } });
+  await expect(put("k".repeat(300))).rejects.toMatchObject({ code: "action" });
+  put("x").catch(() => undefined);
+  const moves = recorded();
+  expect(moves).toMatchObject([{ time_out: { replica: 1 } }, { request: { to: 3 } }]);
+
+  tab.leaveFor("a reload");
+  expect(recorded()).toEqual(moves);
+  tab.learner.play({ time_out: { replica: 2 } });
+  tab.learner.guide.undo();
+  expect(recorded()).toEqual(moves);
+  expect(tab.learner.state.made).toHaveLength(2);
+  tab.learner.controller.session.detach();
+});

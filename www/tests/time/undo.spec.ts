@@ -114,6 +114,15 @@ test("a put is told as a step, and a refused one records nothing", ({ lab }) => 
   expect(lab.simulation.recording().interventions).toHaveLength(1);
 });
 
+test("a refused put is no news to the narrator, who still offers a link's start", ({ lab }) => {
+  lab.apply({ crash: { replica: lab.elect() } });
+  lab.reload();
+  lab.submit({ put: { key: "k".repeat(300), value: "1" } });
+  expect(lab.controller.state.hasUnseenStart).toBe(true);
+  lab.submit({ put: { key: "x", value: "1" } });
+  expect(lab.controller.state.hasUnseenStart).toBe(false);
+});
+
 test("an undo replays about as many events as a step back, and keeps the side panel's tab", ({
   lab,
 }) => {

@@ -8,18 +8,15 @@ import {
   foresee,
   isCalled,
   needsFlaw,
-  type Operation,
   type TimedAction,
 } from "../../../pkg/raftarium.js";
 import { actionText } from "../../base/text/actions.js";
 import type { Wording } from "../../base/text/language.js";
 import { operationText } from "../../base/text/names.js";
-import { pressesOf } from "../../base/text/presses.js";
 import { joined, say } from "../../base/text/say.js";
 import { enterCore } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Controller } from "../../model/controller.js";
-import type { Did } from "../../model/state/activity.js";
 import { EXAM } from "./chapters/course.js";
 import type { School } from "./chapters/school.js";
 import { actAgainst, firstTime } from "./decide/consequence.js";
@@ -57,15 +54,10 @@ const NO_VERDICT = {
   outcome: undefined,
 };
 
-interface Move extends TimedAction {
-  /** All actions of the move's press, which may have directed a request to a replica. */
-  readonly press?: readonly Action[] | undefined;
-}
-
 /** All that is needed to take up an attempt again. */
 export interface Standing {
   readonly state: ReturnType<typeof ofAttempt>;
-  readonly moves: readonly Move[];
+  readonly moves: readonly TimedAction[];
   /** The shown moment. While time runs, it is the moment of the last move or of “Continue”. */
   readonly nowUs: number;
   /** True if “Continue” came after the last move. */
@@ -77,7 +69,7 @@ export interface Standing {
 
 export class Attempt {
   /** The learner's moves in the task, with their times. */
-  moves: readonly Move[] = [];
+  moves: readonly TimedAction[] = [];
   readonly #controller: Controller;
   readonly #playback: Playback;
   readonly #homework: Homework;
@@ -170,7 +162,7 @@ export class Attempt {
   }
 
   /** Handles an action or a request of the learner. */
-  acted(did: Did): void {
+  acted(action: Action): void {
     const state = this.#state;
     const step = this.#step;
     if (!state || !step || state.ended) {
@@ -182,14 +174,13 @@ export class Attempt {
       this.#advice = [];
     }
     const { task } = step;
-    const counts = "acted" in did && !isCalled(did.acted.action, "request");
+    const counts = !("request" in action);
     const used = state.used + (counts ? 1 : 0);
     const at_us = this.#playback.run?.now.at_us ?? 0;
-    const press = state.exercise && this.#lastPress();
-    this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action, press }))];
-    this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
-    if (!allows(step, did)) {
-      this.#change({ phase: "left", did: () => didText(did) });
+    this.moves = [...this.moves, { at_us, do: action }];
+    this.#change({ made: [...state.made, action], textUs: undefined, ...NO_VERDICT });
+    if (!allows(step, action)) {
+      this.#change({ phase: "left", did: () => didText(action) });
       if (!this.#isByHand) {
         this.#playback.runUntil(Number.POSITIVE_INFINITY);
       }
@@ -209,15 +200,6 @@ export class Attempt {
     }
   }
 
-  #lastPress(): Action[] | undefined {
-    const done = this.#playback.run?.look((world) =>
-      world.recording().interventions?.filter(({ after_events }) => after_events < world.events),
-    );
-    return pressesOf(done ?? [])
-      .at(-1)
-      ?.map(({ action }) => action);
-  }
-
   /** Reads a key for the learner. A second read would still be waiting when the first earns the verdict. */
   #read(key: string): void {
     if (!this.#playback.run?.look((world) => world.view().clients[PERSON - 1]?.current)) {
@@ -226,7 +208,7 @@ export class Attempt {
   }
 
   /** Repeats some moves from the beginning of the task, and pauses where the last one was made. */
-  repeatAllButLast(moves: readonly Move[]): void {
+  repeatAllButLast(moves: readonly TimedAction[]): void {
     const task = this.#step?.task;
     const last = moves.at(-1);
     if (!task || !last || moves.length === 1) {
@@ -312,11 +294,11 @@ export class Attempt {
     }
   }
 
-  #repeat(task: Task, moves: readonly Move[], untilUs: number): void {
+  #repeat(task: Task, moves: readonly TimedAction[], untilUs: number): void {
     this.moves = moves;
-    for (const { at_us, do: action, press = [action] } of moves) {
+    for (const { at_us, do: action } of moves) {
       this.#runTo(at_us);
-      this.#controller.attemptQuietly(...press);
+      this.#controller.attemptQuietly(action);
       if (task.reads !== undefined) {
         this.#read(task.reads);
       }
@@ -644,36 +626,16 @@ export class Attempt {
   }
 }
 
-/**
- * Converts an action or a request of the learner to a list of one action. Returns an empty list for
- * anything else, such as opening or watching.
- */
-function actionsIn(did: Did): Action[] {
-  if ("acted" in did) {
-    return [did.acted.action];
-  }
-  return "asked" in did ? [{ request: { operation: did.asked.operation } }] : [];
+/** True if the step allows the learner's action. A step with a task always allows requests. */
+function allows({ may, task }: Step, action: Action): boolean {
+  return "request" in action
+    ? task !== undefined || may.includes("request")
+    : may.some((name) => isCalled(action, name));
 }
 
-/**
- * True if the step allows the learner's action or request. A step with a task always allows
- * requests.
- */
-function allows({ may, task }: Step, did: Did): boolean {
-  if ("acted" in did && !("request" in did.acted.action)) {
-    return may.some((name) => isCalled(did.acted.action, name));
-  }
-  return task !== undefined || may.includes("request");
-}
-
-/**
- * Returns a sentence that describes the action or request with which the learner deviated from the
- * lesson.
- */
-function didText(did: Did): string {
-  if ("acted" in did) {
-    return say(words.you_did, { action: actionText(did.acted.action) });
-  }
-  const asked: Operation | undefined = "asked" in did ? did.asked.operation : undefined;
-  return asked ? say(words.you_asked, { operation: operationText(asked) }) : "";
+/** Returns a sentence that describes the action with which the learner deviated from the lesson. */
+function didText(action: Action): string {
+  return "request" in action
+    ? say(words.you_asked, { operation: operationText(action.request.operation) })
+    : say(words.you_did, { action: actionText(action) });
 }

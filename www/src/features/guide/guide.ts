@@ -5,12 +5,11 @@
  * This file uses no element and no Lit.
  */
 import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
-import type { FigureFinding } from "../../../pkg/raftarium.js";
+import type { Action, FigureFinding } from "../../../pkg/raftarium.js";
 import { worded } from "../../base/text/say.js";
 import { slowTimersText, withRemedy } from "../../base/text/situation.js";
 import type { Controller } from "../../model/controller.js";
 import type { GuideListener } from "../../model/run/live.js";
-import type { Did } from "../../model/state/activity.js";
 import { mistakesIn } from "../../model/state/findings.js";
 import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
@@ -396,7 +395,7 @@ export class Guide implements GuideListener {
     }
   }
 
-  acted(did: Did): void {
+  acted(action: Action): void {
     const state = this.#state;
     if (!this.#open || !state || state.exercise?.asksNumber) {
       return;
@@ -408,7 +407,7 @@ export class Guide implements GuideListener {
       this.#arrive(state.at);
       this.#change({ notYet: () => assigned.too_early });
     } else {
-      this.#attempt.acted(did);
+      this.#attempt.acted(action);
     }
   }
 

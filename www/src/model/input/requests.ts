@@ -59,20 +59,12 @@ export class Requests {
     by: By = "person",
     form?: Pick<Choices, "target">,
   ): Promise<Answer> {
-    const { guide, status, session, actions, narrator } = this.#uses;
+    const { session, actions } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = session.delays(by)
-      ? session.whenThere(() => this.#request(what, how, form?.target), { by })
-      : this.#request(what, how, form?.target);
-    // Scripts and lessons also ask in the user's name, and keep their timing.
-    narrator.acted(form ? "person" : "host");
-    if (by === "person") {
-      // As with an action, the outcome of the previous command is now stale.
-      status.clear();
-      guide()?.acted({ asked: { operation } });
-    }
+    const request = () => this.#request(what, how, by, form);
+    const answer = session.delays(by) ? session.whenThere(request, { by }) : request();
     // With this handler a caller may drop the promise without an unhandled rejection.
     answer.then(
       (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
@@ -166,18 +158,27 @@ export class Requests {
   async #request(
     operation: Operation,
     reads: ReadMode | undefined,
-    target: Choices["target"],
+    by: By,
+    form: Pick<Choices, "target"> | undefined,
   ): Promise<Answer> {
-    const { session, actions } = this.#uses;
+    const { guide, status, session, actions, narrator } = this.#uses;
     actions.prepare("host");
     try {
       const run = session.world();
-      const to = target === "leader" ? this.#view?.leader : target;
+      const to = form?.target === "leader" ? this.#view?.leader : form?.target;
       // ANCHOR: request
       const sequence = run.call("request", operation, PERSON, reads, to);
       actions.applied(run);
-      return run.answerTo(sequence);
+      const answer = run.answerTo(sequence);
       // ANCHOR_END: request
+      // Scripts and lessons also ask in the user's name, and keep their timing.
+      narrator.acted(form ? "person" : "host");
+      if (by === "person") {
+        // As with an action, the outcome of the previous command is now stale.
+        status.clear();
+        guide()?.acted({ request: { operation, reads, to } });
+      }
+      return answer;
     } catch (error) {
       session.recoverFrom(error);
       throw error;

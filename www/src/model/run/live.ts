@@ -1,5 +1,5 @@
 /** The objects that every module above the state may use. */
-import type { Did } from "../state/activity.js";
+import type { Action } from "../../../pkg/raftarium.js";
 import type { StatusLine } from "../state/status.js";
 import type { Store } from "../state/store.js";
 import type { Frame } from "../world/frame.js";
@@ -30,8 +30,8 @@ export interface GuideListener {
   drawn(frame: Frame): void;
   /** Called when the world has paused. */
   paused(): void;
-  /** Called when the user has acted on the world or sent a request. */
-  acted(did: Did): void;
+  /** Called when the user has acted on the world or sent a request, and the core has recorded that action. */
+  acted(action: Action): void;
   /** Called when the user starts or stops inspecting an item on the stage. */
   looked(isLooking: boolean): void;
 }
