@@ -97,7 +97,9 @@ export class Controller extends Store {
     const actions = new Actions({ store, live, status, session }, (action, by) => {
       this.narrator.acted(by);
       if (by === "person") {
-        this.requests.form?.acted(action);
+        for (const observer of this.observers) {
+          observer.acted?.(action);
+        }
         this.guide?.acted(action);
       }
     });

@@ -72,9 +72,9 @@ test("a failover takes a press for each sentence, also after “Skip”", ({ lab
 
 test("a put at a stale leader and its repair take at most 30 presses", ({ lab }) => {
   begin(lab);
-  lab.addForm(() => "1");
+  const form = lab.form(() => "1");
   lab.apply({ isolate: { replica: 2 } });
-  lab.controller.requests.putHere(2);
+  form.putHere(2);
   lab.drawFrame();
   const stale = pressUntil(lab, "answer");
   lab.apply({ heal_all: {} });

@@ -219,13 +219,13 @@ test("each random press is one action, and each card and the form show the lates
     const anyLeader = () =>
       lab.view.replicas.find(({ role }) => role === "leader" && below(3))?.id ?? replica();
     let value = 0;
-    lab.addForm(() => String(++value));
+    const form = lab.form(() => String(++value));
     const presses = [
       () => lab.submit(put(++value)),
       () => lab.submit(GET),
-      () => controller.requests.putHere(anyLeader()),
-      () => controller.requests.putHere(anyLeader()),
-      () => controller.requests.getHere(replica()),
+      () => form.putHere(anyLeader()),
+      () => form.putHere(anyLeader()),
+      () => form.getHere(replica()),
     ];
     const faults = [
       () => controller.attempt({ crash: { replica: anyLeader() } }),

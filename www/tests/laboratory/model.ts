@@ -5,6 +5,7 @@ import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { answered, requestState } from "../../src/cluster/controls/request-state.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import type { Part } from "../../src/cluster/ui/part.js";
+import type { Sender } from "../../src/model/input/requests.js";
 import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import type { WorldSource } from "../../src/model/world/running-world.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
@@ -97,15 +98,19 @@ export class Laboratory extends Driver {
     this.drawFrame();
   }
 
-  /** Gives the element a form, whose key is `x`. */
-  addForm(value: () => string): void {
+  /** Returns “Put here” and “Get here” as a form performs them, whose key is `x`. */
+  form(value: () => string): Sender {
     const { requests } = this.controller;
-    requests.form = {
-      key: "x",
-      setKey() {},
-      acted() {},
-      takePut: () => ({ put: { key: "x", value: value() } }),
-      send: (operation, target) => requests.submit(operation, { target }).catch(() => undefined),
+    const send = (operation: Operation, target: number) =>
+      void requests.submit(operation, { target }).catch(() => undefined);
+    return {
+      putHere(replica) {
+        const put = { put: { key: "x", value: value() } };
+        if (!requests.divertPut(replica, put)) {
+          send(put, replica);
+        }
+      },
+      getHere: (replica) => send({ get: { key: "x" } }, replica),
     };
   }
 

@@ -121,10 +121,10 @@ test("“Skip” is never slower than reading, and the figure still ends", ({ la
 test("the timeline marks scheduled and recorded actions in advance", ({ lab }) => {
   const { controller } = lab;
   lab.open(scenario(), 1_000_000);
-  lab.addForm(() => "1");
+  const form = lab.form(() => "1");
   lab.apply({ crash: { replica: 1 } });
   lab.goTo(2_000_000);
-  controller.requests.putHere(lab.view.leader ?? 0);
+  form.putHere(lab.view.leader ?? 0);
   lab.goTo(0);
   lab.reload();
   const marks = controller.run && actionMarks(controller.run, 0);

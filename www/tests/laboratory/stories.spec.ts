@@ -207,10 +207,10 @@ test("a put at a stale leader and its repair take at most 30 sentences", ({ lab 
   for (const replicas of [3, 5, 9]) {
     begin(lab, { replicas, seed: 1, candidates_catch_up: false });
     lab.controller.pace.speed = 1 / 2;
-    lab.addForm(() => "1");
+    const form = lab.form(() => "1");
     const { leader = 0 } = lab.view;
     const readings = after(lab, { isolate: { replica: leader } });
-    lab.controller.requests.putHere(leader);
+    form.putHere(leader);
     readings.push(...read(lab), ...after(lab, { heal_all: {} }));
     expect(kinds(readings)).toMatch(/lacks_copies .* answer .* conflict .*caught_up$/);
     expect(readings.length).toBeLessThanOrEqual(30);
@@ -283,10 +283,9 @@ test("a new branch keeps the sentences of its past, and another branch lists non
 });
 
 test("a request takes the usual route only after its redirect", ({ lab }) => {
-  const { requests } = lab.controller;
   begin(lab);
-  lab.addForm(() => "2");
-  for (const send of [(id: number) => requests.putHere(id), (id: number) => requests.getHere(id)]) {
+  const form = lab.form(() => "2");
+  for (const send of [form.putHere, form.getHere]) {
     const [, again, atFollower] = [2, 2, 4].map((id) => {
       send(id);
       return kinds(read(lab));

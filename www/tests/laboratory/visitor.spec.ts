@@ -40,7 +40,7 @@ function actionsOf(
 ): Record<string, () => unknown> {
   const { controller } = lab;
   const replica = () => 1 + below(5);
-  lab.addForm(() => "direct");
+  const form = lab.form(() => "direct");
   return {
     put() {
       lab.submit({ put: { key: "x", value: String(below(1000)) } });
@@ -52,8 +52,8 @@ function actionsOf(
       lab.submit({ get: { key: "x" } }, below(2) ? { read_index: { followers: true } } : undefined);
       play(below(90));
     },
-    putHere: () => controller.requests.putHere(lab.view.leader ?? replica()),
-    getHere: () => controller.requests.getHere(replica()),
+    putHere: () => form.putHere(lab.view.leader ?? replica()),
+    getHere: () => form.getHere(replica()),
     drop() {
       const [message] = lab.simulation.messages().slice(-MessageField.Stride);
       return message && controller.attempt({ drop: { message } });

@@ -102,15 +102,15 @@ for (const reloads of [false, true]) {
 test("a put is told as a step, and a refused one records nothing", ({ lab }) => {
   const leader = lab.elect();
   const tooLong = "1".repeat(4097);
-  lab.addForm(() => tooLong);
+  const form = lab.form(() => tooLong);
   lab.submit({ put: { key: "x", value: tooLong } });
-  lab.controller.requests.putHere(leader);
+  form.putHere(leader);
   expect(lab.simulation.recording().interventions).toEqual([]);
 
   lab.submit({ put: { key: "x", value: "1" } });
   expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
   // The value is too long for a further client too.
-  lab.controller.requests.putHere(leader);
+  form.putHere(leader);
   expect(lab.simulation.recording().interventions).toHaveLength(1);
 });
 

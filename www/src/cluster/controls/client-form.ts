@@ -19,7 +19,7 @@ import {
 import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Choices } from "../../model/input/requests.js";
+import type { Choices, Sender } from "../../model/input/requests.js";
 import type { State } from "../../model/state/state.js";
 import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
@@ -38,7 +38,7 @@ type Reads = ReadModeName | "as_set";
 
 const FIRST_KEY = "x";
 
-export class RaftClientForm extends Part {
+export class RaftClientForm extends Part implements Sender {
   static override properties = {
     hasStage: { attribute: false },
     key: { state: true },
@@ -78,12 +78,6 @@ export class RaftClientForm extends Part {
     this.addController(new FormWrap(this));
   }
 
-  override willUpdate(): void {
-    if (this.isConnected) {
-      this.controller.requests.form = this;
-    }
-  }
-
   protected override firstUpdated(): void {
     const fields = () => ({
       key: this.key,
@@ -97,13 +91,6 @@ export class RaftClientForm extends Part {
       fitToText({ target: field });
       this.setKey(kept.key);
       this.#counts = kept.counts;
-    }
-  }
-
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    if (this.controller?.requests.form === this) {
-      this.controller.requests.form = undefined;
     }
   }
 
@@ -133,7 +120,7 @@ export class RaftClientForm extends Part {
   }
 
   /** Returns the put that the fields describe, and offers the next number. Without a key, asks for one. */
-  takePut(): Operation | undefined {
+  #takePut(): Operation | undefined {
     if (!this.#field("key").reportValidity()) {
       return undefined;
     }
@@ -274,10 +261,21 @@ export class RaftClientForm extends Part {
   }
 
   #put() {
-    const put = this.takePut();
+    const put = this.#takePut();
     if (put) {
       void this.send(put);
     }
+  }
+
+  putHere(replica: number): void {
+    const put = this.#takePut();
+    if (put && !this.controller.requests.divertPut(replica, put)) {
+      void this.send(put, replica);
+    }
+  }
+
+  getHere(replica: number): void {
+    void this.send({ get: { key: this.key } }, replica);
   }
 
   /** The read mode chosen for a get, or `undefined` if the cluster's settings decide. */

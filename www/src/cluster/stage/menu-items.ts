@@ -15,18 +15,21 @@ import { clientName, replicaName, sentence, stateName } from "../../base/text/na
 import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import { COMMANDS, type Command } from "../../model/commands.js";
+import { COMMANDS } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
+import type { Sender } from "../../model/input/requests.js";
 import type { State } from "../../model/state/state.js";
 import type { Frame } from "../../model/world/frame.js";
 import type { Subject } from "../../picture/scene/subject.js";
+
+type Run = (controller: Controller, on?: Subject, form?: Sender) => unknown;
 
 /** One line of a menu: an action on the world, or a command. */
 export type MenuItem = (
   | ActionItem
   | {
       label: string;
-      command: Pick<Command, "run">;
+      command: { run: Run };
       group: string;
       what: string;
       /** The name by which `Menu.first` lists the command. */
@@ -67,9 +70,14 @@ export function menuFor(subject: Subject, frame: Frame, state: State): Menu | un
 }
 
 /** Performs the item that the user has chosen in a subject's menu. */
-export function choose(item: MenuItem, subject: Subject, controller: Controller): void {
+export function choose(
+  item: MenuItem,
+  subject: Subject,
+  controller: Controller,
+  form?: Sender,
+): void {
   if ("command" in item) {
-    item.command.run(controller, subject);
+    item.command.run(controller, subject, form);
     return;
   }
   const { action, reverse } = item;
@@ -154,7 +162,7 @@ function countBetween(messages: Frame["messages"], ends: readonly number[]): num
 
 /** Returns the items that send the form's requests to a replica, and the one that crashes and restarts it. */
 function shortcuts({ id: replica, status }: ReplicaView): MenuItem[] {
-  const item = (name: "reboot" | "request" | "get", run: Command["run"]) => ({
+  const item = (name: "reboot" | "request" | "get", run: Run) => ({
     name,
     label: menuWords[name],
     what: menuWords[`${name}_what`],
@@ -170,8 +178,8 @@ function shortcuts({ id: replica, status }: ReplicaView): MenuItem[] {
   });
   return [
     ...(status === "running" ? [reboot] : []),
-    item("request", ({ requests }) => requests.putHere(replica)),
-    item("get", ({ requests }) => requests.getHere(replica)),
+    item("request", ({ requests }, _, form = requests) => form.putHere(replica)),
+    item("get", ({ requests }, _, form = requests) => form.getHere(replica)),
   ];
 }
 

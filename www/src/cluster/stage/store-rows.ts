@@ -13,6 +13,7 @@ import type { Rect } from "../../picture/paint/layout.js";
 import type { ListRow, StoreList } from "../../picture/paint/store/arrange.js";
 import { downTexts, holderTexts, valueText } from "../../picture/paint/store/phrases.js";
 import type { StoresSummary, Version } from "../../picture/scene/stores.js";
+import { formBeside } from "../ui/cluster-root.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { repeat } from "../ui/repeat.js";
 import { styled } from "../ui/styled.js";
@@ -99,7 +100,7 @@ export class StoreRows {
   #choose({ key, versions: [version, ...others] }: ListRow, summary: StoresSummary): void {
     const { controller } = this.#host;
     const origin = controller.shown.run?.look((world) => originOf(world, key, version));
-    controller.requests.form?.setKey(key);
+    formBeside(this.#host)?.setKey(key);
     controller.inspect(origin && { kind: "entry", replica: origin.replica, index: origin.index });
     if (origin) {
       // Pinned logs would not move to the entry.

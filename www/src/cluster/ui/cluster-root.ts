@@ -19,3 +19,9 @@ export function parentOf(element: Element): Element | null {
 export function focusPanel(control: Node): void {
   clusterRoot(control)?.querySelector("raft-side-panel")?.focus();
 }
+
+/** Returns the request form of a part's cluster, if it has one, and that form has been loaded. */
+export function formBeside(part: Node) {
+  const form = clusterRoot(part)?.querySelector("raft-client-form");
+  return form?.hasUpdated ? form : undefined;
+}

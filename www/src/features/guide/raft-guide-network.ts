@@ -58,7 +58,8 @@ export class RaftGuideNetwork extends RaftNetwork {
       return html``;
     }
     const { task } = guide.lesson.steps[guide.at] ?? {};
-    const left = task && Math.max(0, Math.floor((task.until_us - frame.nowUs) / run.timekeeping.moveUs));
+    const left =
+      task && Math.max(0, Math.floor((task.until_us - frame.nowUs) / run.timekeeping.moveUs));
     const limit =
       left !== undefined &&
       !guide.solved &&

@@ -25,24 +25,14 @@ export interface Choices {
   readonly reads?: ReadMode | undefined;
 }
 
-export interface RequestForm {
-  readonly key: string;
-  setKey(key: string): void;
-  /** Returns the put that the fields describe, unless they are invalid. */
-  takePut(): Operation | undefined;
-  /** Submits a request, and shows the reason if it is refused. */
-  send(operation: Operation, target: number): unknown;
-  /** Takes note of an action of the user. */
-  acted(action: Action): void;
-}
+/** Performs “Put here” and “Get here”. The form does so with its fields, and `Requests` for an element without one. */
+export type Sender = Pick<Requests, "putHere" | "getHere">;
 
 type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions"> & {
   readonly narrator: Narrator;
 };
 
 export class Requests {
-  /** The request form, if the element has one. */
-  form: RequestForm | undefined;
   readonly #uses: Needs;
 
   constructor(uses: Needs) {
@@ -90,30 +80,40 @@ export class Requests {
     });
   }
 
-  /** Sends the form's put to a replica. */
+  /** Sends the next numbered put to a replica. */
   putHere(replica: number): void {
-    const { store, live, status, actions } = this.#uses;
+    const { live, actions } = this.#uses;
     actions.press(() => {
-      const { form } = this;
-      const view = this.#view;
-      const operation = live.run && (form ? form.takePut() : numberedPut(live.run));
-      if (!view || !operation) {
-        return;
-      }
-      // Labs count entries, so their puts are appended at once, and never retried.
-      const isLab = !form || store.state.source === RAFTSCOPE;
-      const action = requestAt(view, replica, { request: { operation } }, isLab);
-      if (!action.request.new_client) {
+      const operation = live.run && numberedPut(live.run);
+      if (operation && !this.divertPut(replica, operation, true)) {
         this.#sendTo(replica, operation);
-      } else if (this.#attempt(action) && !isLab) {
-        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
       }
     });
   }
 
-  /** Sends a get of the form's key to a replica. */
   getHere(replica: number): void {
-    this.#sendTo(replica, { get: { key: this.form?.key ?? KEY } });
+    this.#sendTo(replica, { get: { key: KEY } });
+  }
+
+  /**
+   * Gives a put for a replica to a further client, if `requestAt` says so. Returns false if it is left to the user's
+   * own client. Labs count entries, so their puts are appended at once, and never retried.
+   */
+  divertPut(
+    replica: number,
+    operation: Operation,
+    isLab = this.#uses.store.state.source === RAFTSCOPE,
+  ): boolean {
+    const { status, actions } = this.#uses;
+    const divert = () => {
+      const view = this.#view;
+      const action = view && requestAt(view, replica, { request: { operation } }, isLab);
+      if (action?.request.new_client && this.#attempt(action) && !isLab) {
+        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
+      }
+      return action?.request.new_client;
+    };
+    return actions.press(divert) ?? false;
   }
 
   /** Sends an exercise's request to a replica. Only the run reports the answer. */
@@ -134,10 +134,6 @@ export class Requests {
   }
 
   #sendTo(target: number, operation: Operation): void {
-    if (this.form) {
-      this.form.send(operation, target);
-      return;
-    }
     const { status } = this.#uses;
     this.submit(operation, { target }).then(
       (answer) => {

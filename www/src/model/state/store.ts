@@ -2,7 +2,7 @@
  * Holds the state of an element. Notifies the element's parts through observers, and the host
  * through events.
  */
-import type { Notice } from "../../../pkg/raftarium.js";
+import type { Action, Notice } from "../../../pkg/raftarium.js";
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
 import type { Frame } from "../world/frame.js";
 import type { Platform } from "../world/platform.js";
@@ -30,6 +30,8 @@ export interface Observer {
   moved?(): void;
   /** Called at a request or an action, and when a script plays the run. @internal */
   called?(by: By): void;
+  /** Called after an action of the user has been applied. @internal */
+  acted?(action: Action): void;
   /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }

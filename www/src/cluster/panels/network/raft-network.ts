@@ -9,6 +9,7 @@ import { say, worded } from "../../../base/text/say.js";
 import { configurationOf, standingIn } from "../../../base/wasm/membership.js";
 import { COMMANDS } from "../../../model/commands.js";
 import type { State } from "../../../model/state/state.js";
+import { formBeside } from "../../ui/cluster-root.js";
 import { Part } from "../../ui/part.js";
 import { RovingRows } from "../../ui/roving-rows.js";
 import { shared } from "../../ui/styles/shared.css.js";
@@ -108,7 +109,7 @@ export class RaftNetwork extends Part {
   }
 
   protected put(replica: number): void {
-    this.controller.requests.putHere(replica);
+    (formBeside(this) ?? this.controller.requests).putHere(replica);
   }
 
   #replica(replica: ReplicaView, view: View) {

@@ -6,7 +6,7 @@ import { COMMANDS, type Command } from "../../../model/commands.js";
 import type { Disc, Rect } from "../../../picture/paint/layout.js";
 import type { Stage } from "../../../picture/paint/stage.js";
 import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
-import { clusterRoot } from "../../ui/cluster-root.js";
+import { clusterRoot, formBeside } from "../../ui/cluster-root.js";
 import { hasModifier, shortcutKey } from "../../ui/keys.js";
 import { choose, type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
@@ -172,7 +172,7 @@ export class StageMenu {
 
   #choose(item: MenuItem, subject: Subject): void {
     const { controller } = this.#host;
-    choose(item, subject, controller);
+    choose(item, subject, controller, formBeside(this.#host));
     this.#close(subject);
     // The selection's ring and its question would cover the consequences. An open inspector keeps its subject.
     if (this.#host.explains && controller.state.panel === "closed") {

@@ -3,7 +3,13 @@
  * file uses no element.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import { type Goal, isCalled, type Lesson, type Offers, type Recording } from "../../../../pkg/raftarium.js";
+import {
+  type Goal,
+  isCalled,
+  type Lesson,
+  type Offers,
+  type Recording,
+} from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
 import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
@@ -82,7 +88,10 @@ export interface Draft extends RunKind {
 }
 
 export function basisOf(run: Recording, shownUs: number): Basis {
-  const kind = inCopy(run.scenario, run.seed, (it) => ({ offers: it.view().offers, moveUs: it.moveUs }));
+  const kind = inCopy(run.scenario, run.seed, (it) => ({
+    offers: it.view().offers,
+    moveUs: it.moveUs,
+  }));
   const opening = openingOf(run);
   const [first] = run.interventions ?? [];
   const playedUs = first ? first.at_us - kind.moveUs : shownUs;

@@ -85,7 +85,13 @@ export const ALLOWED: Record<Group, readonly string[]> = {
 
 /** Returns the groups that suit a run. Some only do the work of the clocks or the links that a run lacks. */
 export function groupsFor({ clocks, links }: Offers): Group[] {
-  const suits: Partial<Record<Group, boolean>> = { heartbeat: !clocks, wake: !clocks, tidy: !links, links, messages: links };
+  const suits: Partial<Record<Group, boolean>> = {
+    heartbeat: !clocks,
+    wake: !clocks,
+    tidy: !links,
+    links,
+    messages: links,
+  };
   return (Object.keys(ALLOWED) as Group[]).filter((group) => suits[group] ?? true);
 }
 

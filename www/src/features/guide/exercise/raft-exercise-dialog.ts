@@ -11,15 +11,7 @@ import { Part } from "../../../cluster/ui/part.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
 import type { RunningWorld } from "../../../model/world/running-world.js";
-import {
-  type Basis,
-  basisOf,
-  type Draft,
-  draftOf,
-  fileOf,
-  freshDraft,
-  withGoal,
-} from "./draft.js";
+import { type Basis, basisOf, type Draft, draftOf, fileOf, freshDraft, withGoal } from "./draft.js";
 import { isExercise } from "./exercise.js";
 import { type Beginning, beginningsOf, fields, liesIn } from "./fields.js";
 import { formStyles } from "./form.css.js";

@@ -47,7 +47,9 @@ export function valuesOf(draft: Draft): Values {
     may: (Object.keys(ALLOWED) as Group[]).filter((group) => isAllowed(group, draft.may)),
     actions: String(draft.actions ?? ""),
     seconds: String(draft.seconds),
-    moves: draft.offers.clocks ? "" : String(Math.floor(Math.round(draft.seconds * 1e6) / draft.moveUs)),
+    moves: draft.offers.clocks
+      ? ""
+      : String(Math.floor(Math.round(draft.seconds * 1e6) / draft.moveUs)),
     hints: draft.hints.join("\n"),
     ownSeed: draft.ownSeed,
   };
@@ -68,7 +70,9 @@ export function draftWith(values: Values, first: Draft): Draft {
     write: write.includes("=") ? write : first.write,
     may: [...new Set([...checked, ...withoutGroups(first.may)])],
     actions: values.actions === "" ? undefined : Number(values.actions),
-    seconds: first.offers.clocks ? Number(values.seconds) : (Number(values.moves) * first.moveUs) / 1e6,
+    seconds: first.offers.clocks
+      ? Number(values.seconds)
+      : (Number(values.moves) * first.moveUs) / 1e6,
     hints: values.hints
       .trim()
       .split(/\s*\n\s*/)
