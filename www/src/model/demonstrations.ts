@@ -26,27 +26,15 @@ const LOSES_A_WRITE = "ignores-older-log";
 /** At this moment, the new leader's first AppendEntries is on its way to the follower whose log differs. */
 const REPAIR = { scenario: "log-repair", us: 545_000, leader: 1 };
 
-/** These demonstrations let the cluster go on by itself, which needs clocks. */
-const NEED_TIME: readonly DemonstrationName[] = [
-  "crash",
-  "write",
-  "cut",
-  "drop",
-  "two_leaders",
-  "repair",
-  "why",
-];
-
 /**
  * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too
- * damaged.
+ * damaged, or lacks a feature.
  */
 export function perform(name: DemonstrationName, controller: Controller): void {
   if (!controller.time.finishSeek()) {
     return;
   }
-  const isPossible = controller.run?.offers.clocks !== false || !NEED_TIME.includes(name);
-  let said = isPossible ? DEMONSTRATIONS[name](controller) : undefined;
+  let said = DEMONSTRATIONS[name](controller);
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
     said = joined("sentences", [words.anew, DEMONSTRATIONS[name](controller) ?? ""]);
   }
@@ -81,8 +69,11 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   }),
   drop(controller) {
     const { time, run } = controller;
+    if (!run?.offers.links) {
+      return undefined;
+    }
     const oldest = (world: Simulation) => readMessages(world.messages(), 1)[0];
-    if (!run?.look(oldest) && time.onTo(oldest)) {
+    if (!run.look(oldest) && time.onTo(oldest)) {
       const sentUs = nowUs(controller);
       time.onTo((world) => world.nowUs >= sentUs + UNDER_WAY_US && oldest(world));
     }
@@ -127,7 +118,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   },
   repair(controller) {
     const view = controller.run?.look((world) => world.view());
-    if (!view || view.violation) {
+    if (!view?.offers.links || view.violation) {
       return undefined;
     }
     // A replica with a damaged disk can't restart, and must not keep the others down.
@@ -207,7 +198,7 @@ function withLeader(
   demonstration: (controller: Controller, leader: ReplicaView) => string | undefined,
 ): Demonstration {
   return (controller) => {
-    const leader = controller.time.onTo(leaderIn);
+    const leader = controller.run?.offers.clocks ? controller.time.onTo(leaderIn) : undefined;
     return leader && demonstration(controller, leader);
   };
 }

@@ -1,6 +1,6 @@
 /** The menu labels of the ways to serve a read (thesis §6.4). */
 import words from "../../../../src/text/en/names.json" with { type: "json" };
-import type { ReadMode } from "../../../pkg/raftarium.js";
+import type { Offers, ReadMode } from "../../../pkg/raftarium.js";
 import { match } from "../wasm/match.js";
 
 export const readModeNames = () =>
@@ -14,9 +14,9 @@ export const readModeNames = () =>
 export type ReadModeName = keyof ReturnType<typeof readModeNames>;
 
 /** Returns the labels of the modes that a run can use. A lease needs a clock that runs. */
-export function offeredReadModes(hasLeases: boolean): Partial<Record<ReadModeName, string>> {
+export function offeredReadModes(offers?: Offers): Partial<Record<ReadModeName, string>> {
   const { lease, ...others } = readModeNames();
-  return hasLeases ? { ...others, lease } : others;
+  return offers?.timed_extensions === false ? others : { ...others, lease };
 }
 
 /** The default bound on the drift between two clocks: one per cent. */

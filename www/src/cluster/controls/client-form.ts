@@ -216,7 +216,7 @@ export class RaftClientForm extends Part implements Sender {
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
     const modes = {
       as_set: controls.as_in_the_settings,
-      ...offeredReadModes(this.controller.run?.offers.timed_extensions ?? true),
+      ...offeredReadModes(this.controller.run?.offers),
     };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}

@@ -76,11 +76,8 @@ export class RaftProtocolPanel extends Part {
           { max: 16_384, step: "any" },
           (kibi) => set({ window_bytes: Math.round(kibi * 1024) }),
         )}
-        ${choiceField(
-          words.reads,
-          readModeName(reads),
-          offeredReadModes(offers.timed_extensions),
-          (name) => set({ reads: readModeOf(name, drift) }),
+        ${choiceField(words.reads, readModeName(reads), offeredReadModes(offers), (name) =>
+          set({ reads: readModeOf(name, drift) }),
         )}
         ${
           "lease" in reads

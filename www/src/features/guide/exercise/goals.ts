@@ -85,14 +85,9 @@ export const ALLOWED: Record<Group, readonly string[]> = {
 
 /** Returns the groups that suit a run. Some only do the work of the clocks or the links that a run lacks. */
 export function groupsFor({ clocks, links }: Offers): Group[] {
-  const suits: Partial<Record<Group, boolean>> = {
-    heartbeat: !clocks,
-    wake: !clocks,
-    tidy: !links,
-    links,
-    messages: links,
-  };
-  return (Object.keys(ALLOWED) as Group[]).filter((group) => suits[group] ?? true);
+  const suits = { heartbeat: !clocks, wake: !clocks, tidy: !links, links, messages: links };
+  const groups = Object.keys(ALLOWED) as Group[];
+  return groups.filter((group) => suits[group as keyof typeof suits] ?? true);
 }
 
 /**
