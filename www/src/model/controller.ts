@@ -94,15 +94,7 @@ export class Controller extends Store {
         hasFallback: () => this.fillsWindow,
       },
     );
-    const actions = new Actions({ store, live, status, session }, (action, by) => {
-      this.narrator.acted(by);
-      if (by === "person") {
-        for (const observer of this.observers) {
-          observer.acted?.(action);
-        }
-        this.guide?.acted(action);
-      }
-    });
+    const actions = new Actions({ store, live, guide, status, session });
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
     const poster = new Poster({ store, live, display, time });
@@ -115,7 +107,7 @@ export class Controller extends Store {
     this.narrator = narrator;
     this.poster = poster;
     this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
-    this.requests = new Requests({ store, live, guide, status, session, actions, narrator });
+    this.requests = new Requests({ store, live, status, session, actions });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace, poster });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
@@ -144,10 +136,8 @@ export class Controller extends Store {
 
   /** The stressed button. On our own site it is “Put” until the user's first request. A run by hand has none. @internal */
   get stressed(): "put" | "play" | undefined {
-    if (this.run?.scenario.by_hand) {
-      return undefined;
-    }
-    return this.fillsWindow && !this.state.hasRequested ? "put" : "play";
+    const usual = this.fillsWindow && !this.state.hasRequested ? "put" : "play";
+    return this.run?.scenario.by_hand ? undefined : usual;
   }
 
   /** True if a panel stands beside the stage, so that the timeline needs the room of other controls. @internal */

@@ -20,6 +20,7 @@ import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { Choices, Sender } from "../../model/input/requests.js";
+import type { By } from "../../model/state/activity.js";
 import type { State } from "../../model/state/state.js";
 import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
@@ -107,8 +108,8 @@ export class RaftClientForm extends Part implements Sender {
   }
 
   /** The client's own menu directs its next request, which “Send to” must not override. */
-  acted(action: Action): void {
-    if ("mislead" in action && action.mislead.client === PERSON) {
+  acted(action: Action, by: By): void {
+    if (by === "person" && "mislead" in action && action.mislead.client === PERSON) {
       this.chosen = {};
     }
   }

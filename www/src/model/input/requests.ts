@@ -8,7 +8,6 @@ import { say } from "../../base/text/say.js";
 import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Narrator } from "../narrator/narrator.js";
 import type { By } from "../state/activity.js";
 import { RAFTSCOPE } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
@@ -28,9 +27,7 @@ export interface Choices {
 /** Performs “Put here” and “Get here”. The form does so with its fields, and `Requests` for an element without one. */
 export type Sender = Pick<Requests, "putHere" | "getHere">;
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions"> & {
-  readonly narrator: Narrator;
-};
+type Needs = Uses<"store" | "live" | "status" | "session" | "actions">;
 
 export class Requests {
   readonly #uses: Needs;
@@ -85,7 +82,7 @@ export class Requests {
     const { live, actions } = this.#uses;
     actions.press(() => {
       const operation = live.run && numberedPut(live.run);
-      if (operation && !this.divertPut(replica, operation, true)) {
+      if (operation && !this.divertPut(replica, operation, false)) {
         this.#sendTo(replica, operation);
       }
     });
@@ -95,25 +92,19 @@ export class Requests {
     this.#sendTo(replica, { get: { key: KEY } });
   }
 
-  /**
-   * Gives a put for a replica to a further client, if `requestAt` says so. Returns false if it is left to the user's
-   * own client. Labs count entries, so their puts are appended at once, and never retried.
-   */
-  divertPut(
-    replica: number,
-    operation: Operation,
-    isLab = this.#uses.store.state.source === RAFTSCOPE,
-  ): boolean {
-    const { status, actions } = this.#uses;
-    const divert = () => {
+  /** Gives a put to a further client, if `requestAt` says so. Returns true if it does, and the caller must not send it. */
+  divertPut(replica: number, operation: Operation, hasForm = true): boolean | undefined {
+    const { store, status, actions } = this.#uses;
+    // Labs count entries, so their puts are appended at once, and never retried.
+    const isLab = !hasForm || store.state.source === RAFTSCOPE;
+    return actions.press(() => {
       const view = this.#view;
       const action = view && requestAt(view, replica, { request: { operation } }, isLab);
       if (action?.request.new_client && this.#attempt(action) && !isLab) {
         status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
       }
       return action?.request.new_client;
-    };
-    return actions.press(divert) ?? false;
+    });
   }
 
   /** Sends an exercise's request to a replica. Only the run reports the answer. */
@@ -157,7 +148,7 @@ export class Requests {
     by: By,
     form: Pick<Choices, "target"> | undefined,
   ): Promise<Answer> {
-    const { guide, status, session, actions, narrator } = this.#uses;
+    const { status, session, actions } = this.#uses;
     actions.prepare("host");
     try {
       const run = session.world();
@@ -167,13 +158,12 @@ export class Requests {
       actions.applied(run);
       const answer = run.answerTo(sequence);
       // ANCHOR_END: request
-      // Scripts and lessons also ask in the user's name, and keep their timing.
-      narrator.acted(form ? "person" : "host");
       if (by === "person") {
         // As with an action, the outcome of the previous command is now stale.
         status.clear();
-        guide()?.acted({ request: { operation, reads, to } });
       }
+      // Scripts and lessons also ask in the user's name, and keep their timing.
+      actions.announce({ request: { operation, reads, to } }, by, form ? "person" : "host");
       return answer;
     } catch (error) {
       session.recoverFrom(error);

@@ -80,6 +80,7 @@ export class Narrator {
       stateChanged: (before, after) => this.#stateChanged(before, after),
       drawFrame: (_frame, notices) => this.#drawn(notices),
       moved: () => this.#moved(),
+      acted: (_action, by) => this.#acted(by),
     });
   }
 
@@ -218,7 +219,7 @@ export class Narrator {
   }
 
   /** Takes note of an action or a request that has been applied. */
-  acted(by: By): void {
+  #acted(by: By): void {
     const { store, live } = this.#uses;
     store.set({ hasUnseenStart: false });
     if (by === "person") {

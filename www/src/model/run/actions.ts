@@ -17,19 +17,17 @@ import type { Session } from "./session.js";
 /** A press waits for a seek that has at most this many events left, which take about a second. */
 const AWAITED_EVENTS_MAX = 500_000;
 
-type Needs = Pick<Basics, "store" | "live" | "status"> & { readonly session: Session };
+type Needs = Pick<Basics, "store" | "live" | "guide" | "status"> & { readonly session: Session };
 
 export class Actions {
   /** Called before each press. The function that it returns is called afterwards. `Steps` supplies it. */
   watchPress: () => (() => void) | undefined = () => undefined;
   readonly #uses: Needs;
-  readonly #acted: (action: Action, by: By) => void;
   /** The press that is under way, with the number of events after its latest action. */
   #press: { events?: number } | undefined;
 
-  constructor(uses: Needs, acted: (action: Action, by: By) => void) {
+  constructor(uses: Needs) {
     this.#uses = uses;
-    this.#acted = acted;
   }
 
   /**
@@ -186,17 +184,28 @@ export class Actions {
 
   /**
    * Reports an activity to the host. If it is an action that was applied successfully, also
-   * calls `acted`. Call this last, because a host's listener may change anything.
+   * calls `announce`. Call this last, because a host's listener may change anything.
    */
   report(by: By, did: Did, cameOfIt: CameOfIt): void {
     const { store, live } = this.#uses;
     // The actions of a listener are not part of the user's press.
     this.#within(undefined, () => {
       if ("acted" in did && "done" in cameOfIt) {
-        this.#acted(did.acted.action, by);
+        this.announce(did.acted.action, by);
       }
       store.send("raft-activity", activityIn(live.run, { by, did, cameOfIt }));
     });
+  }
+
+  /** Tells the observers and the guide of an action that the core has recorded. Time goes on as it does for `pacedBy`. */
+  announce(action: Action, by: By, pacedBy = by): void {
+    const { store, guide } = this.#uses;
+    for (const observer of store.observers) {
+      observer.acted?.(action, pacedBy);
+    }
+    if (by === "person") {
+      guide()?.acted(action);
+    }
   }
 
   #refuse(action: Action, by: By, error: unknown): void {

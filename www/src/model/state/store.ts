@@ -30,8 +30,8 @@ export interface Observer {
   moved?(): void;
   /** Called at a request or an action, and when a script plays the run. @internal */
   called?(by: By): void;
-  /** Called after an action of the user has been applied. @internal */
-  acted?(action: Action): void;
+  /** Called after the core has recorded an action or a request. @internal */
+  acted?(action: Action, by: By): void;
   /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }

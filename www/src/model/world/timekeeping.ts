@@ -1,37 +1,24 @@
-/**
- * A run keeps time by the clock, or else by moves: in a run by hand, each action takes a fixed time, and no time passes
- * between two actions.
- */
+/** A run keeps time by the clock, or else by moves: each action then takes a fixed time, and none passes between two. */
 import type { Notice, Simulation, View } from "../../../pkg/raftarium.js";
 
-export interface Timekeeping {
-  readonly by: "clock" | "moves";
+const BY_CLOCK = {
+  by: "clock" as "clock" | "moves",
   /** The virtual time that an action takes. */
-  readonly moveUs: number;
-  /** Returns the time of a frame. `clockUs` is the frame loop's own time. */
-  frameUs(view: View, clockUs: number): number;
-  /** Returns the latest time, up to `us`, at which the run can stand. */
-  momentUs(us: number): number;
-  /** True if a frame with these notices shows a move, which is judged and described at once, even while paused. */
-  showsMove(notices: readonly Notice[]): boolean;
-  /** True if only the reader's move can make the run go on. */
-  awaitsMove(world: Simulation): boolean;
-}
-
-const BY_CLOCK: Timekeeping = {
-  by: "clock",
   moveUs: 0,
-  frameUs: (_, clockUs) => clockUs,
-  momentUs: (us) => us,
-  showsMove: () => false,
-  awaitsMove: () => false,
+  /** Returns the time of a frame. `clockUs` is the frame loop's own time. */
+  frameUs: (_view: View, clockUs: number) => clockUs,
+  /** Returns the latest time, up to `us`, at which the run can stand. */
+  momentUs: (us: number) => us,
+  /** True if a frame with these notices shows a move, which is judged and described at once, even while paused. */
+  showsMove: (_notices: readonly Notice[]) => false,
+  /** True if only the reader's move can make the run go on. */
+  awaitsMove: (_world: Simulation) => false,
 };
 
+export type Timekeeping = Readonly<typeof BY_CLOCK>;
+
 export function timekeepingOf({ moveUs }: Simulation): Timekeeping {
-  if (moveUs === 0) {
-    return BY_CLOCK;
-  }
-  return {
+  const byMoves: Timekeeping = {
     by: "moves",
     moveUs,
     frameUs: (view) => view.now_us,
@@ -39,4 +26,5 @@ export function timekeepingOf({ moveUs }: Simulation): Timekeeping {
     showsMove: (notices) => notices.length > 0,
     awaitsMove: (world) => world.dueAt() === undefined,
   };
+  return moveUs === 0 ? BY_CLOCK : byMoves;
 }

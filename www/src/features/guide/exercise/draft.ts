@@ -3,13 +3,7 @@
  * file uses no element.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import {
-  type Goal,
-  isCalled,
-  type Lesson,
-  type Offers,
-  type Recording,
-} from "../../../../pkg/raftarium.js";
+import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
 import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
@@ -41,12 +35,8 @@ const USUAL_BY_HAND: readonly Group[] = ["crash", "timers", "heartbeat", "wake",
 /** The actions applied to a run, in order. */
 export type Done = NonNullable<Recording["interventions"]>;
 
-/** The core's facts about the exercise's kind of run. */
-interface RunKind {
-  readonly offers: Offers;
-  /** The virtual time that an action takes. It is chosen this long before it occurs. */
-  readonly moveUs: number;
-}
+/** The features of the exercise's run, and the virtual time that each of its actions takes. */
+type RunKind = ReturnType<typeof kindOf>;
 
 /** The run that an exercise is made from, captured when the dialog was opened. */
 export interface Basis extends RunKind {
@@ -87,11 +77,12 @@ export interface Draft extends RunKind {
   readonly ownSeed: boolean;
 }
 
+export function kindOf({ scenario, seed }: Recording) {
+  return inCopy(scenario, seed, (world) => ({ offers: world.view().offers, moveUs: world.moveUs }));
+}
+
 export function basisOf(run: Recording, shownUs: number): Basis {
-  const kind = inCopy(run.scenario, run.seed, (it) => ({
-    offers: it.view().offers,
-    moveUs: it.moveUs,
-  }));
+  const kind = kindOf(run);
   const opening = openingOf(run);
   const [first] = run.interventions ?? [];
   const playedUs = first ? first.at_us - kind.moveUs : shownUs;

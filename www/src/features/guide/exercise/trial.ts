@@ -12,6 +12,7 @@ import {
 import { enterCore, plain } from "../../../base/wasm/load.js";
 import { EVENTS_AT_ONCE, goOn, inCopy } from "../../../model/world/copies.js";
 import type { Script, Step, Task } from "../guide-state.js";
+import { kindOf } from "./draft.js";
 import { gradedTasks } from "./exercise.js";
 import { openingOf } from "./opening.js";
 import { STRIDE_US, TASK_EVENTS_MAX } from "./reach.js";
@@ -99,7 +100,7 @@ export async function tryNumbers(
     inCopy(original.recording, original.recording.seed, (world) =>
       replicasAt(world, opening.endUs),
     );
-  const { links } = inCopy(original.recording, original.recording.seed, (it) => it.view().offers);
+  const { links } = kindOf(original.recording).offers;
   const tasks = gradedTasks(original as Script).map(({ step, task }) => {
     const written = task.solution.map(({ at_us, do: action }) => ({
       at_us,
