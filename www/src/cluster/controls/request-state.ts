@@ -51,9 +51,9 @@ export function requestState(
   { frame, playing, isStepping, run, line }: State,
   unsent?: Operation,
 ): RequestState | undefined {
-  const hasClocks = frame?.view.offers.clocks ?? true;
+  const clocks = frame?.view.offers.clocks ?? true;
   // A user who steps needs no hint at “Play”.
-  const goesOn = playing || isStepping || !hasClocks;
+  const goesOn = playing || isStepping || !clocks;
   // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
   const client = frame && lastAsked(frame.view);
@@ -61,9 +61,7 @@ export function requestState(
     return underWay ?? (unsent && sent(unsent));
   }
   const { id, current, latest } = client;
-  const state = current
-    ? sentOnce(current, goesOn)
-    : latest?.ending && ended(latest.ending, hasClocks);
+  const state = current ? sentOnce(current, goesOn) : latest?.ending && ended(latest.ending, clocks);
   const named = (text: unknown) => text && shown(words.of_client, { client: clientName(id), text });
   return state && id !== PERSON
     ? { ...state, text: named(state.text), brief: named(state.brief) }

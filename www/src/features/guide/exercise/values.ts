@@ -47,9 +47,7 @@ export function valuesOf(draft: Draft): Values {
     may: (Object.keys(ALLOWED) as Group[]).filter((group) => isAllowed(group, draft.may)),
     actions: String(draft.actions ?? ""),
     seconds: String(draft.seconds),
-    moves: draft.offers.clocks
-      ? ""
-      : String(Math.floor(Math.round(draft.seconds * 1e6) / draft.moveUs)),
+    moves: String(draft.moveUs && Math.floor(Math.round(draft.seconds * 1e6) / draft.moveUs)),
     hints: draft.hints.join("\n"),
     ownSeed: draft.ownSeed,
   };
