@@ -99,13 +99,7 @@ export class Controller extends Store {
         failed: (opening, by) => this.#failed(opening, by),
       },
     );
-    const actions = new Actions({ store, live, status, session, wanted }, (action, by) => {
-      this.narrator.acted(by);
-      if (by === "person") {
-        this.requests.form?.acted(action);
-        this.guide?.acted({ acted: { action } });
-      }
-    });
+    const actions = new Actions({ store, live, guide, status, session, wanted });
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
     const poster = new Poster({ store, host, live, display, time });
@@ -120,16 +114,7 @@ export class Controller extends Store {
     this.narrator = narrator;
     this.poster = poster;
     this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
-    this.requests = new Requests({
-      store,
-      live,
-      guide,
-      status,
-      session,
-      wanted,
-      actions,
-      narrator,
-    });
+    this.requests = new Requests({ store, live, status, session, wanted, actions });
     this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace, poster });
     this.sharing = new Sharing({ store, host, live, status, pace, time }, () =>
@@ -163,9 +148,15 @@ export class Controller extends Store {
     return this.state.fillsWindow ?? false;
   }
 
-  /** True on our own site until the user's first request. “Put” is then the stressed button, and not “Play”. @internal */
-  get stressesPut(): boolean {
-    return this.fillsWindow && !this.state.hasRequested && !this.run?.scenario.by_hand;
+  /** The stressed button. On our own site it is “Put” until the user's first request. A run by hand has none. @internal */
+  get stressed(): "put" | "play" | undefined {
+    const usual = this.fillsWindow && !this.state.hasRequested ? "put" : "play";
+    return this.run?.scenario.by_hand ? undefined : usual;
+  }
+
+  /** True if a panel stands beside the stage, so that the timeline needs the room of other controls. @internal */
+  get hasPanelBeside(): boolean {
+    return this.state.panel !== "closed" || Boolean(this.run?.scenario.by_hand);
   }
 
   // --- time ---
@@ -443,7 +434,7 @@ export class Controller extends Store {
       this.#status.show(runSummary(actions, this.run) ?? "", "summary");
     }
     const isLinked = this.sharing.showAsLinked(source);
-    if (this.run?.scenario.by_hand && !this.state.seeking && this.run.call("dueAt") === undefined) {
+    if (!this.state.seeking && this.run?.enter(this.run.timekeeping.awaitsMove)) {
       // There is no move to replay. The next scenario plays, if this one would have.
       this.pace.continueAs({ kind: "halted" });
       return;

@@ -102,16 +102,25 @@ for (const reloads of [false, true]) {
 test("a put is told as a step, and a refused one records nothing", ({ lab }) => {
   const leader = lab.elect();
   const tooLong = "1".repeat(4097);
-  lab.addForm(() => tooLong);
+  const form = lab.form(() => tooLong);
   lab.submit({ put: { key: "x", value: tooLong } });
-  lab.controller.requests.putHere(leader);
+  form.putHere(leader);
   expect(lab.simulation.recording().interventions).toEqual([]);
 
   lab.submit({ put: { key: "x", value: "1" } });
   expect(lab.controller.state.statusLine?.kind).toBe("step_forwards");
   // The value is too long for a further client too.
-  lab.controller.requests.putHere(leader);
+  form.putHere(leader);
   expect(lab.simulation.recording().interventions).toHaveLength(1);
+});
+
+test("a refused put is no news to the narrator, who still offers a link's start", ({ lab }) => {
+  lab.apply({ crash: { replica: lab.elect() } });
+  lab.reload();
+  lab.submit({ put: { key: "k".repeat(300), value: "1" } });
+  expect(lab.controller.state.hasUnseenStart).toBe(true);
+  lab.submit({ put: { key: "x", value: "1" } });
+  expect(lab.controller.state.hasUnseenStart).toBe(false);
 });
 
 test("an undo replays about as many events as a step back, and keeps the side panel's tab", ({

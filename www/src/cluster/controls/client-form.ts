@@ -19,7 +19,8 @@ import {
 import { say } from "../../base/text/say.js";
 import { GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Choices } from "../../model/input/requests.js";
+import type { Choices, Sender } from "../../model/input/requests.js";
+import type { By } from "../../model/state/activity.js";
 import type { State } from "../../model/state/state.js";
 import { acrossReload } from "../ui/across-reload.js";
 import { choiceField, select } from "../ui/fields.js";
@@ -38,7 +39,7 @@ type Reads = ReadModeName | "as_set";
 
 const FIRST_KEY = "x";
 
-export class RaftClientForm extends Part {
+export class RaftClientForm extends Part implements Sender {
   static override properties = {
     hasStage: { attribute: false },
     key: { state: true },
@@ -78,12 +79,6 @@ export class RaftClientForm extends Part {
     this.addController(new FormWrap(this));
   }
 
-  override willUpdate(): void {
-    if (this.isConnected) {
-      this.controller.requests.form = this;
-    }
-  }
-
   protected override firstUpdated(): void {
     const fields = () => ({
       key: this.key,
@@ -100,13 +95,6 @@ export class RaftClientForm extends Part {
     }
   }
 
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    if (this.controller?.requests.form === this) {
-      this.controller.requests.form = undefined;
-    }
-  }
-
   /** Focuses a control that sends no request, in case the user presses a key again. */
   override focus(): void {
     this.renderRoot.querySelector<HTMLElement>(".opener")?.focus({ preventScroll: true });
@@ -120,8 +108,8 @@ export class RaftClientForm extends Part {
   }
 
   /** The client's own menu directs its next request, which “Send to” must not override. */
-  acted(action: Action): void {
-    if ("mislead" in action && action.mislead.client === PERSON) {
+  acted(action: Action, by: By): void {
+    if (by === "person" && "mislead" in action && action.mislead.client === PERSON) {
       this.chosen = {};
     }
   }
@@ -133,7 +121,7 @@ export class RaftClientForm extends Part {
   }
 
   /** Returns the put that the fields describe, and offers the next number. Without a key, asks for one. */
-  takePut(): Operation | undefined {
+  #takePut(): Operation | undefined {
     if (!this.#field("key").reportValidity()) {
       return undefined;
     }
@@ -162,7 +150,7 @@ export class RaftClientForm extends Part {
         autocomplete="off" autocapitalize="off" spellcheck="false"
         @input=${this.#valueTyped} @keydown=${onEnter(put)} />
       <div class="verbs">
-        <button class="verb ${this.controller.stressesPut ? "primary" : ""}" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+        <button class="verb ${this.controller.stressed === "put" ? "primary" : ""}" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
         <button class="verb" aria-label=${get} title=${words.get_about} data-short=${words.get_short} @click=${() => this.send({ get: { key } })}>
           <span>${get}</span>
         </button>
@@ -210,8 +198,8 @@ export class RaftClientForm extends Part {
 
   #replayButton() {
     const view = this.controller.state.frame?.view;
-    // A run that has stopped cannot play, and the reader of a run by hand has made each step.
-    if (!this.hasStage || view?.violation || view?.by_hand) {
+    // A replay lets time run, which a run that has stopped cannot do.
+    if (!this.hasStage || view?.violation || !view?.offers.clocks) {
       return nothing;
     }
     return html`<button class="replay plain" aria-label=${narratorWords.replay} title=${narratorWords.replay}
@@ -229,7 +217,7 @@ export class RaftClientForm extends Part {
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
     const modes = {
       as_set: controls.as_in_the_settings,
-      ...offeredReadModes(!this.controller.run?.scenario.by_hand),
+      ...offeredReadModes(this.controller.run?.offers),
     };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
@@ -274,10 +262,21 @@ export class RaftClientForm extends Part {
   }
 
   #put() {
-    const put = this.takePut();
+    const put = this.#takePut();
     if (put) {
       void this.send(put);
     }
+  }
+
+  putHere(replica: number): void {
+    const put = this.#takePut();
+    if (put && !this.controller.requests.divertPut(replica, put)) {
+      void this.send(put, replica);
+    }
+  }
+
+  getHere(replica: number): void {
+    void this.send({ get: { key: this.key } }, replica);
   }
 
   /** The read mode chosen for a get, or `undefined` if the cluster's settings decide. */

@@ -8,7 +8,6 @@ import { say } from "../../base/text/say.js";
 import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Narrator } from "../narrator/narrator.js";
 import type { By } from "../state/activity.js";
 import { RAFTSCOPE } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
@@ -25,24 +24,12 @@ export interface Choices {
   readonly reads?: ReadMode | undefined;
 }
 
-export interface RequestForm {
-  readonly key: string;
-  setKey(key: string): void;
-  /** Returns the put that the fields describe, unless they are invalid. */
-  takePut(): Operation | undefined;
-  /** Submits a request, and shows the reason if it is refused. */
-  send(operation: Operation, target: number): unknown;
-  /** Takes note of an action of the user. */
-  acted(action: Action): void;
-}
+/** Performs “Put here” and “Get here”. The form does so with its fields, and `Requests` for an element without one. */
+export type Sender = Pick<Requests, "putHere" | "getHere">;
 
-type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "wanted" | "actions"> & {
-  readonly narrator: Narrator;
-};
+type Needs = Uses<"store" | "live" | "status" | "session" | "wanted" | "actions">;
 
 export class Requests {
-  /** The request form, if the element has one. */
-  form: RequestForm | undefined;
   readonly #uses: Needs;
 
   constructor(uses: Needs) {
@@ -59,20 +46,12 @@ export class Requests {
     by: By = "person",
     form?: Pick<Choices, "target">,
   ): Promise<Answer> {
-    const { guide, status, session, wanted, actions, narrator } = this.#uses;
+    const { session, wanted, actions } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = wanted.delays(by)
-      ? wanted.whenThere(() => this.#request(what, how, form?.target), { by })
-      : this.#request(what, how, form?.target);
-    // Scripts and lessons also ask in the user's name, and keep their timing.
-    narrator.acted(form ? "person" : "host");
-    if (by === "person") {
-      // As with an action, the outcome of the previous command is now stale.
-      status.clear();
-      guide()?.acted({ asked: { operation } });
-    }
+    const request = () => this.#request(what, how, by, form);
+    const answer = wanted.delays(by) ? wanted.whenThere(request, { by }) : request();
     // With this handler a caller may drop the promise without an unhandled rejection.
     answer.then(
       (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
@@ -98,30 +77,34 @@ export class Requests {
     });
   }
 
-  /** Sends the form's put to a replica. */
+  /** Sends the next numbered put to a replica. */
   putHere(replica: number): void {
-    const { store, live, status, actions } = this.#uses;
+    const { live, actions } = this.#uses;
     actions.press(() => {
-      const { form } = this;
-      const view = this.#view;
-      const operation = live.run && (form ? form.takePut() : numberedPut(live.run));
-      if (!view || !operation) {
-        return;
-      }
-      // Labs count entries, so their puts are appended at once, and never retried.
-      const isLab = !form || store.state.source === RAFTSCOPE;
-      const action = requestAt(view, replica, { request: { operation } }, isLab);
-      if (!action.request.new_client) {
+      const operation = live.run && numberedPut(live.run);
+      if (operation && !this.divertPut(replica, operation, false)) {
         this.#sendTo(replica, operation);
-      } else if (this.#attempt(action) && !isLab) {
-        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
       }
     });
   }
 
-  /** Sends a get of the form's key to a replica. */
   getHere(replica: number): void {
-    this.#sendTo(replica, { get: { key: this.form?.key ?? KEY } });
+    this.#sendTo(replica, { get: { key: KEY } });
+  }
+
+  /** Gives a put to a further client, if `requestAt` says so. Returns true if it does, and the caller must not send it. */
+  divertPut(replica: number, operation: Operation, hasForm = true): boolean | undefined {
+    const { store, status, actions } = this.#uses;
+    // Labs count entries, so their puts are appended at once, and never retried.
+    const isLab = !hasForm || store.state.source === RAFTSCOPE;
+    return actions.press(() => {
+      const view = this.#view;
+      const action = view && requestAt(view, replica, { request: { operation } }, isLab);
+      if (action?.request.new_client && this.#attempt(action) && !isLab) {
+        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
+      }
+      return action?.request.new_client;
+    });
   }
 
   /** Sends an exercise's request to a replica. Only the run reports the answer. */
@@ -142,10 +125,6 @@ export class Requests {
   }
 
   #sendTo(target: number, operation: Operation): void {
-    if (this.form) {
-      this.form.send(operation, target);
-      return;
-    }
     const { status } = this.#uses;
     this.submit(operation, { target }).then(
       (answer) => {
@@ -166,18 +145,26 @@ export class Requests {
   async #request(
     operation: Operation,
     reads: ReadMode | undefined,
-    target: Choices["target"],
+    by: By,
+    form: Pick<Choices, "target"> | undefined,
   ): Promise<Answer> {
-    const { session, actions } = this.#uses;
+    const { status, session, actions } = this.#uses;
     actions.prepare("host");
     try {
       const run = session.world();
-      const to = target === "leader" ? this.#view?.leader : target;
+      const to = form?.target === "leader" ? this.#view?.leader : form?.target;
       // ANCHOR: request
       const sequence = run.call("request", operation, PERSON, reads, to);
       actions.applied(run);
-      return run.answerTo(sequence);
+      const answer = run.answerTo(sequence);
       // ANCHOR_END: request
+      if (by === "person") {
+        // As with an action, the outcome of the previous command is now stale.
+        status.clear();
+      }
+      // Scripts and lessons also ask in the user's name, and keep their timing.
+      actions.announce({ request: { operation, reads, to } }, by, form ? "person" : "host");
+      return answer;
     } catch (error) {
       session.recoverFrom(error);
       throw error;

@@ -14,7 +14,7 @@ import { joined, say } from "../../base/text/say.js";
 import { CoreError, errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js";
 import type { Opening } from "../state/opening.js";
-import { OF_NEW_WORLD, offers } from "../state/state.js";
+import { OF_NEW_WORLD, suits } from "../state/state.js";
 import { branchesNow, NO_TIME } from "../state/time-state.js";
 import { type Checkpoint, RunningWorld } from "../world/running-world.js";
 import type { Calls } from "./calls.js";
@@ -301,10 +301,8 @@ export class Session implements Resident {
     }
     // Switch from the inspector to the narration tab, because the inspected item belonged to the
     // previous world.
-    const isOffered = (name: string) =>
-      offers({ ...store.state, run }, name) || !run.scenario.by_hand;
     const { tab: shownTab, stageMode } = store.state;
-    const tab = shownTab !== "inspect" && isOffered(shownTab) ? shownTab : "story";
+    const tab = shownTab !== "inspect" && suits(run, shownTab) ? shownTab : "story";
     store.set({
       ...OF_NEW_WORLD,
       ...branchesNow(run, store.state),
@@ -312,7 +310,7 @@ export class Session implements Resident {
       run,
       seed: run.seed,
       tab,
-      stageMode: isOffered(stageMode) ? stageMode : "ring",
+      stageMode: suits(run, stageMode) ? stageMode : "ring",
     });
     // Register the world as in memory. This frees worlds if too many are out of view, and may free
     // the new world itself.

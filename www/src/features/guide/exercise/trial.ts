@@ -12,6 +12,7 @@ import {
 import { enterCore, plain } from "../../../base/wasm/load.js";
 import { EVENTS_AT_ONCE, goOn, inCopy } from "../../../model/world/copies.js";
 import type { Script, Step, Task } from "../guide-state.js";
+import { kindOf } from "./draft.js";
 import { gradedTasks } from "./exercise.js";
 import { openingOf } from "./opening.js";
 import { STRIDE_US, TASK_EVENTS_MAX } from "./reach.js";
@@ -99,6 +100,7 @@ export async function tryNumbers(
     inCopy(original.recording, original.recording.seed, (world) =>
       replicasAt(world, opening.endUs),
     );
+  const { links } = kindOf(original.recording).offers;
   const tasks = gradedTasks(original as Script).map(({ step, task }) => {
     const written = task.solution.map(({ at_us, do: action }) => ({
       at_us,
@@ -106,9 +108,8 @@ export async function tryNumbers(
       leader: undefined,
     }));
     const moves = way?.step === step ? way.moves : written;
-    // A solution that refers to a message by its ID cannot be replayed with another seed, except in a run by hand.
-    const namesMessages =
-      !original.recording.scenario.by_hand && JSON.stringify(moves).includes('"message":');
+    // Links deliver in another order with another seed, so a message's ID then means another message.
+    const namesMessages = links && JSON.stringify(moves).includes('"message":');
     const fits = moves.length > 0 && !namesMessages;
     // A written solution may name a replica by its role, which no button does.
     const controls = moves === written ? undefined : (original as Script).steps[step];
