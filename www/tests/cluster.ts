@@ -44,7 +44,7 @@ export async function openAsVisitor(page: Page, query = "#laboratory"): Promise<
 export async function openPage(page: Page, query?: string): Promise<Locator> {
   const cluster = await openAsVisitor(page, query);
   await call(cluster, async ({ controller }) => {
-    controller.showPanel("docked");
+    controller.selection.showPanel("docked");
     // The site fetches the guide after its first frame, and some tests call it directly.
     await customElements.whenDefined("raft-guide");
   });

@@ -100,7 +100,7 @@ export const COMMANDS = {
   },
   why: {
     ...named("why", "w"),
-    run: (controller, on) => controller.askWhyOf(on),
+    run: (controller, on) => controller.selection.askWhyOf(on),
   },
   cancelSeek: {
     ...named("cancel_seek"),
@@ -189,7 +189,7 @@ export const COMMANDS = {
     enabled: ({ run }, on) => on?.kind === "replica" && run?.offers.links !== false,
     run: (controller, on) => {
       if (on?.kind === "replica") {
-        controller.toggle(on.id);
+        controller.selection.toggle(on.id);
       }
     },
   },
@@ -244,7 +244,7 @@ export const COMMANDS = {
   inspectCluster: {
     ...named("inspect_cluster", "Escape"),
     run: (controller) =>
-      controller.state.splitting ? controller.split(false) : controller.inspect(undefined),
+      controller.state.splitting ? controller.selection.split(false) : controller.selection.inspect(undefined),
   },
   help: {
     ...named("help", "?"),
@@ -252,7 +252,7 @@ export const COMMANDS = {
   },
   clearSelection: {
     ...named("clear_selection"),
-    run: (controller) => controller.select([]),
+    run: (controller) => controller.selection.select([]),
   },
   restart: {
     ...named("restart"),

@@ -59,6 +59,7 @@ export class Controller extends Store {
   readonly time: TimeTravel;
   readonly sharing: Sharing;
   readonly logs: LogScroller;
+  readonly selection: Selection;
   /** Sends a request. It is `Requests.ask` itself, which keeps the path to Rust short. */
   readonly ask: (operation: Operation, reads?: ReadMode, by?: By) => Promise<Answer>;
   /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
@@ -77,7 +78,6 @@ export class Controller extends Store {
   readonly #status: StatusLine;
   readonly #display: Display;
   readonly #actions: Actions;
-  readonly #selection: Selection;
 
   constructor(target: EventTarget, platform: Platform, host: Host) {
     super(target, platform, stateAtFirst(!platform.prefersStillness(), FIRST_SPEED));
@@ -116,9 +116,9 @@ export class Controller extends Store {
     this.steps = new Steps({ store, live, status, pace, actions, time, narrator });
     this.requests = new Requests({ store, live, status, session, wanted, actions });
     this.ask = this.requests.ask.bind(this.requests);
-    this.#selection = new Selection({ store, live, guide, status, display, pace, poster });
+    this.selection = new Selection({ store, live, guide, status, display, pace, poster });
     this.sharing = new Sharing({ store, host, live, status, pace, time }, () =>
-      this.showPanel("docked"),
+      this.selection.showPanel("docked"),
     );
     this.logs = new LogScroller({ store, live });
     announceNewBranches({ store, status });
@@ -176,10 +176,8 @@ export class Controller extends Store {
   /** Sets the host's speed, which turns the narrator off. The user's own controls set the pace's speed directly. */
   set speed(speed: number | null | undefined) {
     this.pace.speed = speed ?? undefined;
-    if (speed === null || speed === undefined) {
-      this.narrator.turnOn();
-    } else if (speed > 0) {
-      this.narrator.turnOff();
+    if ((speed ?? 1) > 0) {
+      this.set({ isNarratorOff: Boolean(speed) });
     }
   }
 
@@ -191,14 +189,6 @@ export class Controller extends Store {
     if (!this.playing && halted !== this.halted) {
       this.pace.enter({ kind: halted ? "halted" : "paused" });
     }
-  }
-
-  /**
-   * The current ratio of virtual time to wall time. It can differ from `speed`, because the guide
-   * slows down at interesting events.
-   */
-  get tempo(): number {
-    return this.pace.tempo ?? this.speed;
   }
 
   play(): void {
@@ -251,89 +241,11 @@ export class Controller extends Store {
     return this.#actions.attemptQuietly(...actions);
   }
 
-  withWorld(use: (run: RunningWorld) => void): boolean {
-    return this.#actions.withWorld(use);
-  }
-
   /** Returns to just before the last press, paused, on a branch without it. @internal */
   undo(): void {
     const { time, narrator } = this;
     const uses = { store: this, live: this.#live, status: this.#status, actions: this.#actions };
     undoLastPress({ ...uses, time, narrator }, this.state.revisedActions ?? []);
-  }
-
-  // --- selection ---
-
-  inspect(subject: Subject | undefined): void {
-    this.#selection.inspect(subject);
-  }
-
-  askWhy(replica: number, index: number): void {
-    this.#selection.askWhy(replica, index);
-  }
-
-  askWhyOf(subject: Subject | undefined): void {
-    this.#selection.askWhyOf(subject);
-  }
-
-  askWhyNow(): void {
-    this.#selection.askWhyNow();
-  }
-
-  point(happening: number | undefined): void {
-    this.#selection.point(happening);
-  }
-
-  /** Draws a waiting message of a run by hand, because its row in the list has the focus or the pointer. @internal */
-  pointAtMessage(pointedMessage: number | undefined): void {
-    if (pointedMessage !== this.state.pointedMessage) {
-      this.set({ pointedMessage });
-      this.redraw();
-    }
-  }
-
-  select(replicas: readonly number[]): void {
-    this.#selection.select(replicas);
-  }
-
-  split(splitting: boolean): void {
-    this.#selection.split(splitting);
-  }
-
-  toggle(replica: number): void {
-    this.#selection.toggle(replica);
-  }
-
-  openMenu(subject: Subject): void {
-    this.#selection.openMenu(subject);
-  }
-
-  /** Opens a subject's menu at its variables. @internal */
-  openVariables(subject: Subject): void {
-    this.#selection.openMenu(subject, true);
-  }
-
-  closeMenu(): void {
-    this.#selection.closeMenu();
-  }
-
-  /** @internal */
-  showPanel(panel: "opened" | "docked" = "opened"): void {
-    this.#selection.showPanel(panel);
-  }
-
-  /** @internal */
-  closePanel(): void {
-    this.#selection.closePanel();
-  }
-
-  showTab(tab: Tab): void {
-    this.#selection.showTab(tab);
-  }
-
-  /** @internal */
-  selectTab(tab: Tab): void {
-    this.#selection.selectTab(tab);
   }
 
   // --- choosing the scenario and the seed ---
@@ -402,6 +314,14 @@ export class Controller extends Store {
   }
 
   // --- display ---
+
+  /** Draws a waiting message of a run by hand, because its row in the list has the focus or the pointer. @internal */
+  pointAtMessage(pointedMessage: number | undefined): void {
+    if (pointedMessage !== this.state.pointedMessage) {
+      this.set({ pointedMessage });
+      this.redraw();
+    }
+  }
 
   /** Puts a sentence into the status line. */
   say(text: string): void {

@@ -45,7 +45,7 @@ export function perform(name: DemonstrationName, controller: Controller): void {
 
 const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   flaws(controller) {
-    controller.showTab("flaws");
+    controller.selection.showTab("flaws");
     return "";
   },
   crash: withLeader((controller, { id }) => {
@@ -82,7 +82,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
       return undefined;
     }
     controller.showAs("ring");
-    onceDrawn(controller, () => controller.openMenu({ kind: "message", id: message.id }));
+    onceDrawn(controller, () => controller.selection.openMenu({ kind: "message", id: message.id }));
     return words.drop;
   },
   network(controller) {
@@ -95,7 +95,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     controller.open(REPAIR.scenario);
     controller.time.jumpTo(REPAIR.us);
     controller.showAs("ring");
-    onceDrawn(controller, () => controller.openVariables({ kind: "replica", id: REPAIR.leader }));
+    onceDrawn(controller, () => controller.selection.openMenu({ kind: "replica", id: REPAIR.leader }, true));
     return words.variables;
   },
   two_leaders: withLeader((controller, { id }) => {
@@ -111,7 +111,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   },
   lose(controller) {
     controller.open(LOSES_A_WRITE);
-    controller.showTab("story");
+    controller.selection.showTab("story");
     controller.showAs("ring");
     controller.play();
     return words.lose;
@@ -138,7 +138,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   },
   branch(controller) {
     // The branches are listed below the side panel.
-    controller.showPanel();
+    controller.selection.showPanel();
     goBack(controller);
     const replica = controller.run?.look((world) => leaderIn(world) ?? running(world)[0]);
     return replica && controller.attempt({ crash: { replica: replica.id } })
@@ -161,8 +161,8 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
       return undefined;
     }
     const index = replica.log.last_index;
-    controller.showTab("inspect");
-    controller.inspect({ kind: "entry", replica: replica.id, index });
+    controller.selection.showTab("inspect");
+    controller.selection.inspect({ kind: "entry", replica: replica.id, index });
     return say(words.why, { index });
   }),
   diagram(controller) {
@@ -170,7 +170,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     return "";
   },
   rules(controller) {
-    controller.showTab("rules");
+    controller.selection.showTab("rules");
     return "";
   },
   comparison(controller) {
@@ -239,7 +239,7 @@ function write(controller: Controller, leader: ReplicaView): string {
 }
 
 function goBack(controller: Controller): void {
-  controller.inspect(undefined);
+  controller.selection.inspect(undefined);
   // At the very beginning there is no past yet.
   if (controller.time.endUs < BACK_US) {
     controller.time.jumpTo(BACK_US);

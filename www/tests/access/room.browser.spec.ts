@@ -18,7 +18,7 @@ const WIDTHS = EVERY_SIZE ? [360, 480, 768, 1024, 1280, 1920, 2560] : [360, 1024
 async function inEachTab(cluster: Locator, check: (name: string) => Promise<void>): Promise<void> {
   for (const [tab, name] of Object.entries(TABS)) {
     await cluster.evaluate(
-      ({ controller }: RaftCluster, tab) => controller.showTab(tab),
+      ({ controller }: RaftCluster, tab) => controller.selection.showTab(tab),
       tab as Tab,
     );
     await expect(cluster.locator("[role=tab][aria-selected=true]")).toHaveText(name);
@@ -88,8 +88,8 @@ test("the laboratory has room for its parts", { tag: "@wide" }, async ({ sharedP
   await test.step("with a tree of branches the client's form stays in sight", async () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     await call(cluster, ({ controller }) => {
-      controller.showTab("story");
-      controller.showPanel("docked");
+      controller.selection.showTab("story");
+      controller.selection.showPanel("docked");
     });
     for (const replica of [1, 2, 3, 4]) {
       await goTo(cluster, 500_000 - replica * 1000);

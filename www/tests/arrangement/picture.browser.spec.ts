@@ -136,7 +136,7 @@ test("an embedded cluster shows its reader what each move has done", async ({
     await goTo(cluster, 400_000);
     await call(cluster, ({ controller }) => {
       controller.attempt({ crash: { replica: 1 } });
-      controller.askWhy(2, 1);
+      controller.selection.askWhy(2, 1);
     });
     await expect(cluster.locator("raft-why .answer")).toBeInViewport({ ratio: 1 });
     expect(

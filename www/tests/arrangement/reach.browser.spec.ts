@@ -118,7 +118,7 @@ test("long lists have pages: a client's 51 replicas, and the results of a search
   expect((await itemsOf(list)).at(-1)?.name).toBe("More");
   await opener(cluster, MORE).click();
 
-  await call(cluster, ({ controller }) => controller.openMenu({ kind: "client", id: 1 }));
+  await call(cluster, ({ controller }) => controller.selection.openMenu({ kind: "client", id: 1 }));
   const items = [];
   while (await showAllActions(cluster)) {
     items.push(...(await itemsOf(cluster.locator("raft-action-menu"))));

@@ -22,7 +22,7 @@ test("of a crowd's logs those that there was no room for are one press away", as
     controller.attempt({ partition: { groups } });
     controller.attempt({ crash: { replica: crashed } });
     controller.attempt({ pause: { replica: paused } });
-    controller.inspect({ kind: "replica", id: seen });
+    controller.selection.inspect({ kind: "replica", id: seen });
   }, leader);
   await goTo(cluster, 2_500_000);
   const rows = () =>

@@ -94,7 +94,7 @@ test("a cell says what its entry holds, in another branch too, as long as it is 
 test("while the leader is inspected, a dot marks each follower's match index", ({ lab }) => {
   lab.open("leader-crash", 900_000);
   const { leader = 0 } = lab.view;
-  lab.controller.inspect({ kind: "replica", id: leader });
+  lab.controller.selection.inspect({ kind: "replica", id: leader });
   const drawn = drawStage(lab);
   const dots = drawn.inks.filter(
     ({ mark }) =>
@@ -141,7 +141,7 @@ test("the logs of a crowd share rows, which stay as they are while requests come
   for (const replica of crashed.slice(0, 2)) {
     lab.apply({ crash: { replica } });
   }
-  controller.inspect({ kind: "replica", id: watched });
+  controller.selection.inspect({ kind: "replica", id: watched });
   expect(rows()).toEqual([`R${leader}`, `R${watched}`, "47 in sync", "2 crashed"]);
 
   // Screen readers get the same grouping.

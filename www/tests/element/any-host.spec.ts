@@ -91,8 +91,8 @@ test("a listener may leave, open another, or bring about what it listens to", as
   for (const name of ["raft-notice", "raft-select", "raft-ready", "raft-error"] as const) {
     controller.play();
     const left = new Promise((resolve) => guest.once(name, () => resolve(guest.leave())));
-    controller.inspect({ kind: "replica", id: 1 });
-    controller.inspect(undefined);
+    controller.selection.inspect({ kind: "replica", id: 1 });
+    controller.selection.inspect(undefined);
     open("replicated-put");
     open(TOO_MANY_REPLICAS);
     await guest.outcomeOf(left);

@@ -348,7 +348,7 @@ test.describe("on a phone", () => {
       for (const part of ["clients", "plots", "legend"] as const) {
         await cluster.evaluate(
           ({ controller }: RaftCluster, part) =>
-            part === "legend" ? controller.showTab(part) : controller.showAs(part),
+            part === "legend" ? controller.selection.showTab(part) : controller.showAs(part),
           part,
         );
         const canvas = page.locator(`raft-${part} canvas`).first();

@@ -98,7 +98,7 @@ test("a link opens whole: the timeline is complete, and the store shows the same
 }) => {
   lab.controller.open("minority-partition", 3);
   lab.goTo(3_000_000);
-  lab.controller.showPanel("docked");
+  lab.controller.selection.showPanel("docked");
   const wanted = lab.view.events;
   const link = `#${lab.controller.sharing.address()?.fragment}`;
   const cluster = page.locator("raft-cluster");

@@ -53,7 +53,7 @@ test("a paused cluster of fixed size repaints its canvases", async ({ page }) =>
     );
   await check("stage");
   await check("scrubber");
-  await call(cluster, ({ controller }) => controller.showTab("legend"));
+  await call(cluster, ({ controller }) => controller.selection.showTab("legend"));
   await check("legend");
   for (const stageMode of ["spacetime", "clients", "plots"] as const) {
     await cluster.evaluate(

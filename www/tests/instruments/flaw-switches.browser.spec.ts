@@ -52,7 +52,7 @@ test("flaws and variants are switched on and off", async ({ page }) => {
   await test.step("a variant starts a new cluster, and is kept by a link", async () => {
     await call(cluster, (element) => element.open("first-election"));
     await goTo(cluster, 600_000);
-    await call(cluster, ({ controller }) => controller.showTab("flaws"));
+    await call(cluster, ({ controller }) => controller.selection.showTab("flaws"));
     const marks = cluster.locator("raft-flaw").getByRole("note");
     await expect(marks).toHaveCount(0);
     await cluster.getByRole("switch", { name: "lowers its next index by one" }).click();

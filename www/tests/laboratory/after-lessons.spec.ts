@@ -9,7 +9,7 @@ import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
 test("after a crash by hand, the line below the stage shows the latest event", ({ lab }) => {
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   lab.choose(lab.elect(), "Crash");
   expect(textIn(lab.render(RaftNarratorLine, { tabbed: true }))).toBe("R2 crashes.");
 });
@@ -44,7 +44,7 @@ test("a narration says that it overwrites the user's value, before and after it 
 }) => {
   const line = () => textIn(lab.render(RaftNarratorLine, { tabbed: true }));
   lab.open("agreement", 300_000);
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   await lab.send({ put: { key: "y", value: "42" } });
   expect(line()).not.toContain("in your name");
   await lab.send({ put: { key: "x", value: "42" } });

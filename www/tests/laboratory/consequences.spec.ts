@@ -257,7 +257,7 @@ test("a fault without consequences has one sentence, and hopeless elections have
 }) => {
   begin(lab);
   const line = () => textsIn(lab.render(RaftNarratorLine, { tabbed: true }), "p.narration").join();
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   expect(after(lab, { crash: { replica: 4 } })).toBe("fault");
   expect(line()).toContain("no election is needed");
   expect(after(lab, { isolate: { replica: 5 } })).toBe("fault hopeless");

@@ -67,7 +67,7 @@ test("the inspector shows for whom a leader keeps its log, and why", ({ lab }) =
   lab.playUntil(() =>
     lab.simulation.replica(1, 0).followers.some((it) => it.log_kept_after !== undefined),
   );
-  lab.controller.inspect({ kind: "replica", id: 1 });
+  lab.controller.selection.inspect({ kind: "replica", id: 1 });
   const inspector = lab.render(RaftInspector, { open: new Set(["Followers"]) });
   const row = textsIn(inspector, "tr").find((row) => row.startsWith("R3"));
   expect(row).toMatch(/snapshot, .*, log kept after \d+ while it catches up/);

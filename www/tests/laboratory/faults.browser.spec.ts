@@ -71,12 +71,12 @@ test("a replica's menu reaches its disk, its clock and its log", async ({ shared
 
   await test.step("a corrupt disk: the replica comes back with an empty one, as a new replica", async () => {
     await reopen(cluster);
-    await call(cluster, ({ controller }) => controller.showTab("story"));
+    await call(cluster, ({ controller }) => controller.selection.showTab("story"));
     const leader = await leaderOf(cluster);
     const victim = (leader % 5) + 1;
     const openVictim = () =>
       cluster.evaluate(
-        ({ controller }: RaftCluster, id) => controller.openMenu({ kind: "replica", id }),
+        ({ controller }: RaftCluster, id) => controller.selection.openMenu({ kind: "replica", id }),
         victim,
       );
     await call(cluster, (element) => void element.put("x", "1"));
@@ -186,8 +186,8 @@ test("links and messages have menus", async ({ sharedPage: page }) => {
       [/^Deliver/, "received it at 0.500 s"],
     ] as const) {
       await call(cluster, ({ controller, simulation }) => {
-        controller.showTab("inspect");
-        controller.openMenu({ kind: "message", id: simulation?.messages()[0] ?? 0 });
+        controller.selection.showTab("inspect");
+        controller.selection.openMenu({ kind: "message", id: simulation?.messages()[0] ?? 0 });
       });
       await expect(inspector).toContainText(/What led here.*arrives at/s);
       await choose(cluster, verb);
@@ -237,7 +237,7 @@ test("links and messages have menus", async ({ sharedPage: page }) => {
   });
 
   await test.step("the menu of a message that moves pauses the world, and says so", async () => {
-    await call(cluster, ({ controller }) => controller.showTab("table"));
+    await call(cluster, ({ controller }) => controller.selection.showTab("table"));
     expect(await call(cluster, ({ playing }) => playing)).toBe(true);
     await cluster
       .locator("raft-table")

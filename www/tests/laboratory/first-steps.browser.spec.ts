@@ -30,7 +30,7 @@ test("a first visit plays by itself, and obeys the keyboard", async ({ page }) =
     await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
     await expect(cluster.getByText("1/10×")).toBeVisible();
     const leader = await leaderOf(cluster);
-    await call(cluster, ({ controller }) => controller.showTab("events"));
+    await call(cluster, ({ controller }) => controller.selection.showTab("events"));
     await expect(cluster.getByText(`R${leader} is elected leader of term`).first()).toBeVisible();
     await expect(replica(cluster, leader)).toHaveAccessibleName(/leader, term [1-9]/);
 

@@ -110,7 +110,7 @@ test("the help works by keyboard, and moves the focus", async ({ page }) => {
 
   await test.step("a link to the legend opens the help at its symbols", async () => {
     await page.keyboard.press("Escape");
-    await call(cluster, ({ controller }) => controller.showPanel("docked"));
+    await call(cluster, ({ controller }) => controller.selection.showPanel("docked"));
     await call(cluster, (it) => it.open(it.simulation?.link({ tab: "legend" }).fragment ?? ""));
     await expect(cluster.getByRole("tab", { selected: true })).toHaveText(["Help", "Symbols"]);
     await expect(cluster.locator("raft-legend")).toContainText("follower");
@@ -123,7 +123,7 @@ test("the help works by keyboard, and moves the focus", async ({ page }) => {
 
   await test.step("the focus goes to what a line opens", async () => {
     await reopen(cluster);
-    await call(cluster, ({ controller }) => controller.selectTab("story"));
+    await call(cluster, ({ controller }) => controller.selection.selectTab("story"));
     for (const [name, part] of [
       ["comparison", "instrument"],
       ["back", "timeline"],

@@ -41,7 +41,7 @@ test("no picture and no sentence changes a key or a value", async ({ page }) => 
   for (const { name, key, value, bare } of CASES) {
     await test.step(`no picture and no sentence hides ${name}`, async () => {
       await reopen(cluster);
-      await call(cluster, ({ controller }) => controller.showTab("story"));
+      await call(cluster, ({ controller }) => controller.selection.showTab("story"));
       await form.locator("[name=key]").fill(key);
       await form.locator("[name=value]").fill(value);
       for (const [verb, outcome] of [

@@ -76,8 +76,8 @@ test("a replica's menu covers nothing that matters, at any size", async ({ share
 
   await test.step("on a phone, “Why?” leaves the cluster and the time controls in sight", async () => {
     await call(cluster, ({ controller }) => {
-      controller.selectTab("story");
-      controller.closePanel();
+      controller.selection.selectTab("story");
+      controller.selection.closePanel();
     });
     for (const height of [640, 844]) {
       await page.setViewportSize({ width: 360, height });
@@ -88,12 +88,12 @@ test("a replica's menu covers nothing that matters, at any size", async ({ share
         await expect(cluster.locator(part)).toBeInViewport({ ratio: 0.99 });
       }
       await expect(cluster.locator("raft-inspector")).not.toContainText("quorum");
-      await call(cluster, ({ controller }) => controller.closePanel());
+      await call(cluster, ({ controller }) => controller.selection.closePanel());
     }
   });
 
   await test.step("neither a menu nor the buttons that partition and heal cover a replica", async () => {
-    await call(cluster, ({ controller }) => controller.closeMenu());
+    await call(cluster, ({ controller }) => controller.selection.closeMenu());
     await call(cluster, (element) => {
       // An embedded cluster heals on the stage at every size.
       element.controller.set({ fillsWindow: false });
@@ -120,13 +120,13 @@ test("a replica's menu covers nothing that matters, at any size", async ({ share
       await expectNoReplicaUnder(cluster, menu);
       await showAllActions(cluster);
       await expectNoReplicaUnder(cluster, menu);
-      await call(cluster, ({ controller }) => controller.closeMenu());
+      await call(cluster, ({ controller }) => controller.selection.closeMenu());
 
       const stage = await boxOf(cluster.locator("raft-stage"));
-      await call(cluster, ({ controller }) => controller.select([1, 2]));
+      await call(cluster, ({ controller }) => controller.selection.select([1, 2]));
       await expectNoReplicaUnder(cluster, cluster.locator("raft-partition"));
       expect(await boxOf(cluster.locator("raft-stage"))).toEqual(stage);
-      await call(cluster, ({ controller }) => controller.select([]));
+      await call(cluster, ({ controller }) => controller.selection.select([]));
     }
   });
 });

@@ -40,7 +40,7 @@ test("only an action in the past says where the old future is kept", ({ lab }) =
   lab.drawFrame();
   expect(kind()).toBe("remark");
   // The open panel shows the branches itself.
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   lab.goTo(300_000);
   lab.choose(3, "Crash");
   expect(kind()).toBe("moment");

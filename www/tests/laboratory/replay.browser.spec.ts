@@ -39,7 +39,7 @@ async function readHops(cluster: RaftCluster, seed: number) {
   time.jumpTo(3_000_000);
   const index = cluster.simulation?.view().replicas[replica - 1]?.commit_index ?? 0;
   const entry = { kind: "entry", replica, index } as const;
-  controller.inspect(entry);
+  controller.selection.inspect(entry);
   drawFrame();
 
   const hops = [];
@@ -80,7 +80,7 @@ test("the canvas, its labels and the inspector agree at every hop of a replay", 
   tag: "@wide",
 }, async ({ sharedPage: page }) => {
   const cluster = await embed(page, "window");
-  await call(cluster, ({ controller }) => controller.showTab("inspect"));
+  await call(cluster, ({ controller }) => controller.selection.showTab("inspect"));
   await expect(cluster.locator("raft-why .answer")).toBeVisible();
   await nextFrames(page, 2);
   for (const seed of seeds(EVERY_CASE ? 2 : 1, 1)) {

@@ -171,7 +171,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
 test("the narration and the form are true after each action", { tag: "@wide" }, ({ lab }) => {
   lab.controller.pace.speed = FIRST_SPEED;
   // With an open panel, the line holds only the narration.
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   for (const seed of [
     ...seeds(EVERY_CASE ? 10 : 2, 1),
     ...(FIRST_SEED === undefined ? PINNED_SEEDS : []),

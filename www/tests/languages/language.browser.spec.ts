@@ -132,10 +132,10 @@ test("the laboratory can be translated", async ({ page }) => {
     comparison: "raft-comparison h2",
   };
   for (const tab of TABS) {
-    await cluster.evaluate(({ controller }: RaftCluster, tab) => controller.showTab(tab), tab);
+    await cluster.evaluate(({ controller }: RaftCluster, tab) => controller.selection.showTab(tab), tab);
     await check(cluster.locator(parts[tab] ?? tab));
   }
-  await call(cluster, ({ controller }) => controller.showTab("settings"));
+  await call(cluster, ({ controller }) => controller.selection.showTab("settings"));
   const clients = cluster.locator("raft-workload-panel input").nth(1);
   await clients.fill("2.6");
   await clients.blur();
@@ -152,7 +152,7 @@ test("the laboratory can be translated", async ({ page }) => {
 
   await call(cluster, ({ controller }) => {
     controller.showAs("ring");
-    controller.openMenu({ kind: "replica", id: 2 });
+    controller.selection.openMenu({ kind: "replica", id: 2 });
   });
   await expect(cluster.locator("raft-inspector .parts")).toBeVisible();
   await cluster

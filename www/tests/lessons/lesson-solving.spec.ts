@@ -7,7 +7,7 @@ import { findTask } from "./lesson-files.js";
 
 /** Selects a replica, and presses one of its actions. */
 function actOn(learner: Learner, id: number, action: string): void {
-  learner.controller.inspect({ kind: "replica", id });
+  learner.controller.selection.inspect({ kind: "replica", id });
   pressOnly(learner, action);
 }
 

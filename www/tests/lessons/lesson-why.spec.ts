@@ -14,7 +14,7 @@ test(
   withLearner((learner) => {
     const offersAt = (address: string) => {
       learner.open(address);
-      learner.controller.inspect({ kind: "replica", id: 1 });
+      learner.controller.selection.inspect({ kind: "replica", id: 1 });
       expect(textsIn(screenOf(learner), ".about")).toHaveLength(1);
       return textsIn(screenOf(learner), "raft-lesson-why").length;
     };
@@ -41,7 +41,7 @@ test("a restarted leader is asked about the entry that waits, not about one that
   lab,
 }) => {
   lab.open("figure-8", 840_000);
-  lab.controller.inspect({ kind: "replica", id: 1 });
+  lab.controller.selection.inspect({ kind: "replica", id: 1 });
   const labels = questionsOf(lab.controller.state).map(({ label }) => label);
   expect(labels.filter((label) => /entry \d/.test(label))).toEqual([
     "Why is entry 2 not committed?",

@@ -176,7 +176,7 @@ test("the site opens an old link, and refuses bad ones", async ({ page }) => {
   await test.step("a reload keeps a link's start after an action under an open menu", async () => {
     await call(cluster, ({ controller }) => {
       controller.pause();
-      controller.openMenu({ kind: "replica", id: 1 });
+      controller.selection.openMenu({ kind: "replica", id: 1 });
       controller.attempt({ crash: { replica: 2 } });
     });
     await settled(page);

@@ -177,7 +177,7 @@ test("the laboratory gets its other parts later", async ({ page }) => {
   });
 
   await test.step("the attribute `instruments` can be removed and added again", async () => {
-    await call(cluster, ({ controller }) => controller.showPanel("docked"));
+    await call(cluster, ({ controller }) => controller.selection.showPanel("docked"));
     const search = cluster.getByRole("tab", { name: "Search" });
     const plots = cluster.getByText("Plots");
     await showTab(cluster, "Search");

@@ -74,7 +74,7 @@ test("the welcome stays until the newcomer's first fault", async ({ page }) => {
     });
     await expect(welcome).toBeVisible();
     await call(cluster, ({ controller }) => {
-      controller.openMenu({ kind: "replica", id: 1 });
+      controller.selection.openMenu({ kind: "replica", id: 1 });
       controller.attempt({ crash: { replica: 2 } });
     });
     await expect(cluster.locator("raft-action-menu")).toBeVisible();

@@ -210,7 +210,7 @@ test("a frame shows the figure that its address names", async ({ page }) => {
     const cluster = page.locator("raft-cluster");
     await expect(cluster).toHaveCSS("color-scheme", "dark");
     await ready(cluster);
-    await call(cluster, ({ controller }) => controller.showTab("table"));
+    await call(cluster, ({ controller }) => controller.selection.showTab("table"));
     const lines = await page
       .getByRole("cell", { name: "follower" })
       .first()

@@ -158,7 +158,7 @@ class Student {
         target: { value, setCustomValidity() {} },
       });
     }
-    controller.inspect(subject);
+    controller.selection.inspect(subject);
     const offer = state.lesson.steps[0]?.task?.offers.find((it) => isSameMove(it.do, action))?.say;
     if (put && !subject) {
       this.submit();

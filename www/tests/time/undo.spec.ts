@@ -136,7 +136,7 @@ test("an undo replays about as many events as a step back, and keeps the side pa
   };
   lab.goTo(120_000_000);
   lab.awaitSeek();
-  controller.askWhyNow();
+  controller.selection.askWhyNow();
   lab.submit({ put: { key: "x", value: "1" } });
   const stepBack = eventsReplayedBy(() => controller.steps.back());
   controller.step();

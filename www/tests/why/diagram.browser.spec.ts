@@ -90,7 +90,7 @@ test("the space-time diagram shows a run, and explains its events", async ({
           star = row;
         }
       }
-      element.controller.point(star);
+      element.controller.selection.point(star);
       const relations = world?.relations(star) ?? [];
       return [1, 2].map((each) => relations.filter((relation) => relation === each).length);
     });

@@ -11,7 +11,7 @@ import { textIn } from "../rendered.js";
 function inspectMessages(lab: Laboratory): string[] {
   const messages = lab.controller.frame?.messages ?? new Float64Array();
   return readMessages(messages, Number.POSITIVE_INFINITY).map(({ id }) => {
-    lab.controller.inspect({ kind: "message", id });
+    lab.controller.selection.inspect({ kind: "message", id });
     return textIn(lab.render(RaftInspector));
   });
 }

@@ -40,7 +40,7 @@ async function goTo(element: RaftCluster, { scenario, at_us }: Raised) {
   controller.open(scenario);
   await settled(() => controller.run !== before && element.snapshot !== undefined);
   element.pause();
-  controller.showTab("story");
+  controller.selection.showTab("story");
   controller.time.seek({ to: { time_us: at_us } });
   // If a property breaks earlier, the world stops there.
   const arrived = () => element.snapshot?.nowUs === at_us || element.snapshot?.view.violation;

@@ -8,7 +8,7 @@ import { textsIn } from "../rendered.js";
 
 /** Asks “Why?” on a replica, and returns the first paragraph if it is a refusal. */
 function refusalShown(lab: Laboratory, id: number): string | undefined {
-  lab.controller.askWhyOf({ kind: "replica", id });
+  lab.controller.selection.askWhyOf({ kind: "replica", id });
   lab.drawFrame();
   const panel = lab.render(RaftInspector);
   const [refusal] = textsIn(panel, "p.refusal");

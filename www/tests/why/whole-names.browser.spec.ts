@@ -50,8 +50,8 @@ test("no section of the inspector breaks a name", { tag: "@wide" }, async ({ pag
         for (const subject of subjects) {
           await cluster.evaluate((element, subject) => {
             const { controller } = element as RaftCluster;
-            controller.inspect(subject);
-            controller.showTab("inspect");
+            controller.selection.inspect(subject);
+            controller.selection.showTab("inspect");
           }, subject);
           await inspector.locator("h2").first().waitFor();
           await inspector.locator("details").evaluateAll((all) => {

@@ -18,7 +18,7 @@ import { textIn } from "../rendered.js";
 
 /** Inspects a subject, and returns the answer to its first question that matches. */
 function answerAbout(lab: Laboratory, subject: Subject, question = /./): string {
-  lab.controller.inspect(subject);
+  lab.controller.selection.inspect(subject);
   const questions = questionsOf(lab.controller.state).filter(({ label }) => question.test(label));
   return textIn(lab.render(RaftWhy, { questions }));
 }
@@ -38,7 +38,7 @@ test("a commit's reason is the whole rule, and is not claimed if a flaw broke th
     ["commits-older-term", 864_000, 1, words.commit_by_broken_rule_in_full],
   ] as const) {
     lab.open(scenario, atUs);
-    lab.controller.inspect({ kind: "replica", id });
+    lab.controller.selection.inspect({ kind: "replica", id });
     const inspector = lab.render(RaftInspector, { open: new Set([inspectorWords.decisions]) });
     const run = lab.controller.session.world();
     const trace = Trace.upTo(run, 0, atUs, lab.view.events);
@@ -78,7 +78,7 @@ test("a follower that has less than it acknowledged is explained until a new ter
   const file =
     "../../../tests/worlds/why/reports/etcd-10166-follower-loses-acknowledged-entries.json";
   const note = () => textIn(strandedNote(lab.controller));
-  lab.controller.showPanel();
+  lab.controller.selection.showPanel();
   lab.open(readFileSync(new URL(file, import.meta.url), "utf8"), 900_000);
   expect(lab.simulation.scenario().title).toContain("etcd#10166");
   expect(note()).toBe("");

@@ -134,9 +134,9 @@ function explainButton(controller: Controller, width: WidthKind) {
   const isOpen = controller.state.panel !== "closed";
   const toggle = ({ target }: Event) => {
     if (isOpen) {
-      controller.closePanel();
+      controller.selection.closePanel();
     } else {
-      controller.showPanel();
+      controller.selection.showPanel();
       focusPanel(target as Node);
     }
   };

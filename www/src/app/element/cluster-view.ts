@@ -166,7 +166,7 @@ export class ClusterView implements ReactiveController {
       this.mistakes.check(name, this.#host.getAttribute(name));
     }
     if (changed.has("parts") && namesPanel(this.#host.parts)) {
-      this.controller.showPanel("docked");
+      this.controller.selection.showPanel("docked");
     }
     if (["poster", "level", "parts"].some((name) => changed.has(name))) {
       this.controller.redraw();

@@ -8,7 +8,7 @@ export function instrumentsFor(controller: Controller): Instruments {
     search(mode) {
       // The search starts from the moment of the click, however long its code takes to arrive.
       controller.pause();
-      controller.showTab("search");
+      controller.selection.showTab("search");
       import("../../features/lab/search/raft-search.js").then(
         ({ huntOf }) => huntOf(controller).open(mode),
         // The tab shows why its code could not be loaded.

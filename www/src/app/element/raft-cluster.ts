@@ -401,13 +401,13 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** Shows the subject in the inspector. */
   inspect(subject: Subject | undefined): void {
     if (subject) {
-      this.#call(({ controller }) => controller.showPanel("docked"));
+      this.#call(({ controller }) => controller.selection.showPanel("docked"));
     }
-    this.#call(({ controller }) => controller.inspect(subject));
+    this.#call(({ controller }) => controller.selection.inspect(subject));
   }
 
   select(replicas: readonly number[]): void {
-    this.#call(({ controller }) => controller.select(replicas));
+    this.#call(({ controller }) => controller.selection.select(replicas));
   }
 
   /** Puts a sentence into the status line. */

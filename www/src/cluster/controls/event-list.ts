@@ -324,7 +324,7 @@ export class RaftEventList extends Part {
             aria-label=${say(words.to, { time: at })}
             @click=${() => {
               this.controller.goTo(trace.at(row, HappeningField.Event));
-              this.controller.point(row);
+              this.controller.selection.point(row);
             }}
           >
             ${at}

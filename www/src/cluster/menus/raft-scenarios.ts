@@ -185,7 +185,7 @@ export class RaftScenarios extends Part {
   #open(name: string): void {
     closeMenuAround(this);
     if (this.controller.open(name)) {
-      this.controller.selectTab("story");
+      this.controller.selection.selectTab("story");
     }
   }
 

@@ -49,7 +49,7 @@ export function viewLines(part: Part, tabbed: boolean) {
 }
 
 export function tableLine(controller: Controller) {
-  return menuLine(panels.table, () => controller.showTab("table"), { about: words.table_about });
+  return menuLine(panels.table, () => controller.selection.showTab("table"), { about: words.table_about });
 }
 
 function hasRegions({ run, frame }: Controller): boolean {

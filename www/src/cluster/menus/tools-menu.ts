@@ -48,7 +48,7 @@ function partitionLines(controller: Controller) {
     if (stageMode === "spacetime" || isInstrument(stageMode)) {
       controller.showAs("ring");
     }
-    controller.split(true);
+    controller.selection.split(true);
   };
   return html`${menuLine(words.split, split, { about: words.split_about })}
     ${commandLine(COMMANDS.healAll, controller)}`;
@@ -58,7 +58,7 @@ function panelLines(part: Part) {
   const { controller } = part;
   const line = (name: string, tab: Tab, about?: string) => {
     const show = () => {
-      controller.showTab(tab);
+      controller.selection.showTab(tab);
       focusPanel(part);
     };
     return controller.offers(tab) ? menuLine(name, show, { about }) : nothing;

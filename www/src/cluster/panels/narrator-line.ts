@@ -287,7 +287,7 @@ export class RaftNarratorLine extends Part {
   }
 
   #show(tab: Tab): void {
-    this.controller.showTab(tab);
+    this.controller.selection.showTab(tab);
     focusPanel(this);
   }
 }

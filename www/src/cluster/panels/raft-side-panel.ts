@@ -115,14 +115,14 @@ export class RaftSidePanel extends Part {
 
   /** Opens the panel, and focuses its selected tab. */
   override focus(): void {
-    this.controller.showPanel();
+    this.controller.selection.showPanel();
     void this.updateComplete.then(() => {
       this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
     });
   }
 
   #close(): void {
-    this.controller.closePanel();
+    this.controller.selection.closePanel();
     const root = this.getRootNode() as ShadowRoot;
     const opener = root.querySelector<HTMLElement>(".explain");
     (opener ?? root.querySelector("raft-stage"))?.focus();
@@ -211,7 +211,7 @@ export class RaftSidePanel extends Part {
   }
 
   #show(tab: Tab) {
-    this.controller.showTab(tab);
+    this.controller.selection.showTab(tab);
   }
 
   #keydown(event: KeyboardEvent) {

@@ -90,7 +90,7 @@ export class RaftTable extends Part {
     const select = (event: Event) => {
       const { checked } = event.target as HTMLInputElement;
       if (checked !== this.controller.state.selected.includes(id)) {
-        this.controller.toggle(id);
+        this.controller.selection.toggle(id);
       }
     };
     return html`<tr>
@@ -104,7 +104,7 @@ export class RaftTable extends Part {
         />
       </td>
       <td>
-        <button aria-label=${say(words.actions_on, { name })} @click=${() => this.controller.openMenu({ kind: "replica", id })}>
+        <button aria-label=${say(words.actions_on, { name })} @click=${() => this.controller.selection.openMenu({ kind: "replica", id })}>
           ${name}
         </button>
       </td>
@@ -129,7 +129,7 @@ export class RaftTable extends Part {
               <td>
                 <button
                   aria-label=${say(words.actions_on_client, { name: clientName(client.id) })}
-                  @click=${() => this.controller.openMenu({ kind: "client", id: client.id })}
+                  @click=${() => this.controller.selection.openMenu({ kind: "client", id: client.id })}
                 >
                   ${clientName(client.id)}
                 </button>

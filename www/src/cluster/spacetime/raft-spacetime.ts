@@ -235,7 +235,7 @@ export class RaftSpacetime extends Part {
 
   /** Selects an event. With `show`, scrolls it into view. */
   select(row: number | undefined, show = false): void {
-    this.controller.point(row);
+    this.controller.selection.point(row);
     if (row !== undefined && show) {
       const at = this.#at(row);
       const span = this.#shown();

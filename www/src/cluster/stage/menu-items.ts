@@ -82,7 +82,7 @@ export function choose(
   }
   const { action, reverse } = item;
   if (controller.press(action, ...(reverse ? [reverse] : [])) && "partition" in action) {
-    controller.select([]);
+    controller.selection.select([]);
   }
 }
 

@@ -96,7 +96,7 @@ export class RaftPartition extends Part {
     const item = partitionItem(selected);
     const partition = () => {
       if (controller.attempt(item.action)) {
-        controller.split(false);
+        controller.selection.split(false);
       }
     };
     const all = selected.length === frame?.view.replicas.length;
@@ -129,6 +129,6 @@ export class RaftPartition extends Part {
   /** Renders the instruction for partition mode, in which plain clicks select several replicas. */
   #howToSplit() {
     return html`<span role="status">${words.split_how}</span>
-      <button @click=${() => this.controller.split(false)}>${words.cancel}</button>`;
+      <button @click=${() => this.controller.selection.split(false)}>${words.cancel}</button>`;
   }
 }

@@ -52,11 +52,11 @@ export class StageInput {
       // The message has long arrived, so there is nothing to do to it.
       this.#host.controller.pause();
     } else if (subject.kind === "replica" && this.#host.controller.state.splitting) {
-      this.#host.controller.toggle(subject.id);
+      this.#host.controller.selection.toggle(subject.id);
     } else if (subject.kind === "entry" || this.#host.plain) {
-      this.#host.controller.inspect(subject);
+      this.#host.controller.selection.inspect(subject);
     } else {
-      this.#host.controller.openMenu(subject);
+      this.#host.controller.selection.openMenu(subject);
     }
   }
 
@@ -107,7 +107,7 @@ export class StageInput {
     const { id } = subject;
     this.#press.begin(event, () => {
       this.#swallowClick = true;
-      this.#host.controller.toggle(id);
+      this.#host.controller.selection.toggle(id);
     });
   };
 
@@ -125,15 +125,15 @@ export class StageInput {
     // A finger cannot hover, so a tap on an item highlights its names in the director's text.
     this.#host.director?.pointAt(this.#host.drawing, subject);
     if (!subject) {
-      this.#host.controller.closeMenu();
-      this.#host.controller.inspect(undefined);
+      this.#host.controller.selection.closeMenu();
+      this.#host.controller.selection.inspect(undefined);
     } else if (subject.kind === "entry") {
-      this.#host.controller.closeMenu();
-      this.#host.controller.inspect(subject);
+      this.#host.controller.selection.closeMenu();
+      this.#host.controller.selection.inspect(subject);
       // A finger cannot hover, so a touch shows the entry's tooltip.
       this.#host.hovered = subject;
     } else if (event.shiftKey && subject.kind === "replica" && !this.#host.plain) {
-      this.#host.controller.toggle(subject.id);
+      this.#host.controller.selection.toggle(subject.id);
     } else {
       this.turnTo(subject);
     }

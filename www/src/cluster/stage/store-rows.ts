@@ -101,7 +101,7 @@ export class StoreRows {
     const { controller } = this.#host;
     const origin = controller.shown.run?.look((world) => originOf(world, key, version));
     formBeside(this.#host)?.setKey(key);
-    controller.inspect(origin && { kind: "entry", replica: origin.replica, index: origin.index });
+    controller.selection.inspect(origin && { kind: "entry", replica: origin.replica, index: origin.index });
     if (origin) {
       // Pinned logs would not move to the entry.
       controller.logs.pin(undefined);

@@ -190,7 +190,7 @@ export class RaftBranches extends Part {
 
   /** Opens the side panel, below which the list is, and focuses the selected branch. */
   override focus(): void {
-    this.controller.showPanel();
+    this.controller.selection.showPanel();
     this.inUse = true;
     requestAnimationFrame(() => {
       this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();

@@ -287,7 +287,7 @@ export class RaftGuideBar extends Part {
    * focus to the stage.
    */
   readonly #close = ({ detail: clicks }: MouseEvent) => {
-    this.controller.inspect(undefined);
+    this.controller.selection.inspect(undefined);
     if (clicks === 0) {
       this.#stage?.focus();
     }
@@ -305,7 +305,7 @@ export class RaftGuideBar extends Part {
     const box = this.renderRoot.querySelector(".about");
     if (key === "Escape" && box && !defaultPrevented) {
       const hadFocus = box.matches(":focus-within");
-      this.controller.inspect(undefined);
+      this.controller.selection.inspect(undefined);
       if (hadFocus) {
         this.#stage?.focus();
       }

@@ -75,7 +75,7 @@ export class RaftInstrument extends Part {
       ${Object.entries(halfNames()).map(
         ([name, label]) => html`<button
           aria-pressed=${name === shown}
-          @click=${() => this.controller.showTab(name === "flaws" ? name : "rules")}
+          @click=${() => this.controller.selection.showTab(name === "flaws" ? name : "rules")}
         >
           ${label}
         </button>`,

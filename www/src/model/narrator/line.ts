@@ -22,13 +22,6 @@ import type { Replay } from "./replay.js";
 import type { NarratorRoom } from "./room.js";
 import { captionParts, factText, outcomeText } from "./sentences.js";
 
-declare module "../state/state.js" {
-  interface State {
-    /** The narrator's line. @internal */
-    readonly line?: Line | undefined;
-  }
-}
-
 /** An outcome displaces the headline for this much wall time. */
 const FRESH_MS = 4000;
 

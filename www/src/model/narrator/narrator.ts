@@ -29,6 +29,17 @@ import { Skipping } from "./skipping.js";
 import { type Slide, toldUntil } from "./told.js";
 import { Voice } from "./voice.js";
 
+declare module "../state/state.js" {
+  interface State {
+    /** The narrator's line. @internal */
+    readonly line?: Line | undefined;
+    /** The facts that the narrator has shown on this branch, oldest first. @internal */
+    readonly told?: readonly Told[] | undefined;
+    /** The room for the narrator's line, or `undefined` in a lesson, whose guide does the explaining. @internal */
+    readonly room?: NarratorRoom | undefined;
+  }
+}
+
 type NarratorState = "unattended" | "explaining" | "skipped" | "scripted" | "moved" | "replaying";
 
 /** The reader causes `play`, `act`, `skip` and `replay`. A script's action is `script`. A seek or a new run is a `move`. */
@@ -190,11 +201,6 @@ export class Narrator {
   /** Turns the narrator off in this element. The reader's stored choice stays as it is. */
   turnOff(): void {
     this.#uses.store.set({ isNarratorOff: true });
-  }
-
-  /** Takes back `turnOff`. */
-  turnOn(): void {
-    this.#uses.store.set({ isNarratorOff: false });
   }
 
   /** Takes note of the reader's choice with the switch, which overrides a host's speed and `turnOff`. */

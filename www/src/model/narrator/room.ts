@@ -1,12 +1,3 @@
-import type {} from "../state/state.js";
-
-declare module "../state/state.js" {
-  interface State {
-    /** The room for the narrator's line, or `undefined` in a lesson, whose guide does the explaining. @internal */
-    readonly room?: NarratorRoom | undefined;
-  }
-}
-
 /** The room that an element has for the line. */
 export interface NarratorRoom {
   /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */

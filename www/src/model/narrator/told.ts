@@ -3,13 +3,6 @@ import type { When } from "../world/running-world.js";
 import type { Fact, MessageInFlight } from "./facts.js";
 import { isRecount } from "./sentence-queue.js";
 
-declare module "../state/state.js" {
-  interface State {
-    /** The facts that the narrator has shown on this branch, oldest first. @internal */
-    readonly told?: readonly Told[] | undefined;
-  }
-}
-
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
 

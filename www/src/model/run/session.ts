@@ -6,6 +6,7 @@
  * element. The code therefore checks after each event that its world is still the current one.
  */
 
+import type { WantedRun } from "./wanted-run.js";
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import { givenUp, howFar, loadingText } from "../../base/text/failures.js";
 import { inEnglish } from "../../base/text/language.js";
@@ -26,23 +27,15 @@ import { leave, type Resident, settle } from "./residents.js";
 import type { Display } from "./shown.js";
 
 // Errors that a host's code catches are always in English, so that people can search for them.
-export const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
+const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
 const TAKEN_OUT = "The cluster was removed from the page.";
-
-/** The calls by which the session keeps `WantedRun` informed. */
-interface Follower {
-  advance(): void;
-  began(): void;
-  interrupt(): void;
-  resume(): void;
-}
 
 type Needs = Basics & { readonly display: Display; readonly pace: Pace; readonly calls: Calls };
 
 export class Session implements Resident {
   inSight = false;
   readonly #uses: Needs;
-  readonly #wanted: () => Follower;
+  readonly #wanted: () => WantedRun;
   /** True if the element is in the page. */
   #attached = false;
   /** True if the element has become visible or received a call since it was attached. */
@@ -52,7 +45,7 @@ export class Session implements Resident {
   /** The downloads that the first world waits for, besides the core. */
   readonly #preparations: Promise<unknown>[] = [];
 
-  constructor(uses: Needs, wanted: () => Follower) {
+  constructor(uses: Needs, wanted: () => WantedRun) {
     this.#uses = uses;
     this.#wanted = wanted;
   }

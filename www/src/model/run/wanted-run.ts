@@ -18,9 +18,10 @@ import type { Caller, Calls } from "./calls.js";
 import type { Host } from "./host.js";
 import type { Basics } from "./live.js";
 import { type Resolved, type Resolver, refusalOf } from "./resolver.js";
-import { NOT_YET, type Session } from "./session.js";
+import type { Session } from "./session.js";
 
 const REPLACED = "Another source was set before the run began.";
+const ONLY_A_COPY = "The cluster was only a copy.";
 
 interface Request {
   readonly opening: Opening;
@@ -135,7 +136,7 @@ export class WantedRun {
   /** Returns the error with which the core would refuse a source, so that a form can answer in its own words. */
   errorIn(source: WorldSource, seed: number | undefined): Error | undefined {
     try {
-      this.#create({ source }, seed).free(NOT_YET);
+      this.#create({ source }, seed).free(ONLY_A_COPY);
       return undefined;
     } catch (error) {
       this.#uses.session.recoverFrom(error);
@@ -183,7 +184,7 @@ export class WantedRun {
       copy.finishSeek();
       return see(copy, !checkpoint);
     } finally {
-      copy.free(NOT_YET);
+      copy.free(ONLY_A_COPY);
     }
   }
 

@@ -192,7 +192,7 @@ export class RaftInspector extends Part {
                   entryThatMatters(world, detail.view),
                 ) ?? 0,
               toggle: (part, open) => this.#toggle(part, open),
-              ask: (index) => this.controller.askWhy(subject.id, index),
+              ask: (index) => this.controller.selection.askWhy(subject.id, index),
               store: () => this.#store(subject.id),
             })
           : nothing;

@@ -291,6 +291,6 @@ export class RaftWhy extends Part {
   #goTo(trace: Trace, row: number): void {
     this.controller.goTo(trace.at(row, HappeningField.Event));
     // The rows of a replay's trace may have other numbers than those of the live run.
-    this.controller.point(trace === this.controller.shown.run?.trace ? row : undefined);
+    this.controller.selection.point(trace === this.controller.shown.run?.trace ? row : undefined);
   }
 }

@@ -196,7 +196,7 @@ export class RaftMessages extends Part {
     if (view.by_hand) {
       this.expanded = this.expanded === id ? undefined : id;
     } else {
-      this.controller.openMenu({ kind: "message", id });
+      this.controller.selection.openMenu({ kind: "message", id });
     }
   }
 

@@ -52,7 +52,7 @@ export class StageMenu {
     const controls = clusterRoot(this.#host)?.querySelectorAll(TIME_CONTROLS) ?? [];
     const inside = menu.showsVariables ? [menu, ...controls] : [menu];
     if (!inside.some((part) => event.composedPath().includes(part))) {
-      this.#host.controller.closeMenu();
+      this.#host.controller.selection.closeMenu();
     }
   }
 
@@ -66,7 +66,7 @@ export class StageMenu {
   /** Closes the variables on an Escape that no open menu has taken, because the focus may have left them. */
   readonly keyPressed = (event: KeyboardEvent) => {
     if (event.key === "Escape" && this.#element?.showsVariables) {
-      this.#host.controller.closeMenu();
+      this.#host.controller.selection.closeMenu();
     }
   };
 
@@ -137,7 +137,7 @@ export class StageMenu {
     if (subject.kind === "replica") {
       const open = () => {
         this.listKeys(subject.id, () => this.#close(subject));
-        controller.closeMenu();
+        controller.selection.closeMenu();
       };
       openers.push({ label: words.all_keys, open });
     }
@@ -146,11 +146,11 @@ export class StageMenu {
       const open = () => {
         this.#close(subject);
         if (isReplica) {
-          controller.askWhyOf(subject);
+          controller.selection.askWhyOf(subject);
         }
         // With no entry to explain, “Why?” turns to the latest event, but this menu is about its subject.
-        controller.inspect(subject);
-        controller.showTab("inspect");
+        controller.selection.inspect(subject);
+        controller.selection.showTab("inspect");
       };
       openers.push({ label: isReplica ? COMMANDS.why.label() : words.details, open });
     }
@@ -176,13 +176,13 @@ export class StageMenu {
     this.#close(subject);
     // The selection's ring and its question would cover the consequences. An open inspector keeps its subject.
     if (this.#host.explains && controller.state.panel === "closed") {
-      controller.inspect(undefined);
+      controller.selection.inspect(undefined);
     }
   }
 
   /** Closes the menu, and returns the focus to its subject. */
   #close(subject: Subject): void {
-    this.#host.controller.closeMenu();
+    this.#host.controller.selection.closeMenu();
     this.#host.renderRoot.querySelector("raft-stage-a11y")?.focusOn(subject);
   }
 
@@ -192,7 +192,7 @@ export class StageMenu {
     const hasLeft =
       relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget);
     if (hasLeft && !this.#element?.showsVariables) {
-      this.#host.controller.closeMenu();
+      this.#host.controller.selection.closeMenu();
     }
   };
 

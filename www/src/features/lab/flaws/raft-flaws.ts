@@ -108,7 +108,7 @@ export class RaftFlaws extends Part {
         ${this.#variants.map((variant) => this.#variantSwitch(variant, view))}
       </fieldset>
       <p class="buttons" ?hidden=${idle}>
-        <button @click=${() => this.controller.showTab("search")}>${words.search}</button>
+        <button @click=${() => this.controller.selection.showTab("search")}>${words.search}</button>
         <button ?hidden=${view.flaws.length === 0} @click=${() => this.#mendAll(view)}>${words.mend_all}</button>
       </p>
     `;

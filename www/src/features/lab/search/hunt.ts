@@ -128,7 +128,7 @@ export class Hunt extends EventTarget {
   turnTo(mode: SearchMode, focus = true): void {
     this.mode = mode;
     this.wantsFocus = focus;
-    this.controller.showTab("search");
+    this.controller.selection.showTab("search");
     this.#changed();
   }
 
@@ -236,7 +236,7 @@ export class Hunt extends EventTarget {
       search.error = undefined;
       this.goTo(search.grafted.branch, step ?? find.at);
       if (!step) {
-        controller.inspect(undefined);
+        controller.selection.inspect(undefined);
         controller.showAs(search.grafted.isAlarm ? "spacetime" : "ring");
       }
     } catch (error) {

@@ -131,7 +131,7 @@ function inVain({ controller }: Hunt, { origin, request, question }: Search, rep
     </ul>
     <p>${joined("sentences", [words.no_proof, hasBug(origin.view) ? words.flawed : words.correct])}</p>
     <div class="buttons">
-      <button @click=${() => (flaw ? controller.open(flaw) : controller.showTab("flaws"))}>${flaw ? words.demonstration : lab.flaws}</button>
+      <button @click=${() => (flaw ? controller.open(flaw) : controller.selection.showTab("flaws"))}>${flaw ? words.demonstration : lab.flaws}</button>
     </div>
     <details>
       <summary>${words.what_was_tried}</summary>
