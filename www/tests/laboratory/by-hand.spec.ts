@@ -1,6 +1,6 @@
 /** Runs by hand, in which the reader delivers each message. */
 
-import { checkFigure } from "../../pkg/raftarium.js";
+import { type Action, checkFigure, type Offers } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
@@ -8,6 +8,7 @@ import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/commands.js";
+import { perform } from "../../src/model/demonstrations.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
@@ -40,6 +41,32 @@ function drawnIds({ controller }: Laboratory): number[] {
   const picture = run && frame && pictureFor(controller)(controller, run, frame, setting);
   return picture?.scene.messages.map(({ id }) => id) ?? [];
 }
+
+test("a run offers exactly the features whose actions it accepts", ({ lab }) => {
+  const actions: Record<keyof Offers, Action> = {
+    clocks: { jump_clock: { replica: 1, ticks: 1 } },
+    links: { isolate: { replica: 1 } },
+    slow_disks: { set_disk: { replica: undefined, disk: {} } },
+    workload: { set_workload: { workload: {} } },
+    timed_extensions: { set_protocol: { replica: undefined, protocol: { pre_vote: true } } },
+  };
+  for (const source of ["first-election", "by-hand"]) {
+    begin(lab, source);
+    for (const [feature, isOffered] of Object.entries(lab.view.offers)) {
+      const isAccepted = lab.controller.attempt(actions[feature as keyof Offers]);
+      expect([isOffered, isAccepted], feature).toEqual(Array(2).fill(source !== "by-hand"));
+    }
+  }
+});
+
+test("a demonstration that needs clocks or links opens a cluster that has them", ({ lab }) => {
+  for (const name of ["crash", "drop", "repair", "back"] as const) {
+    begin(lab);
+    play(lab, ELECT_R1);
+    perform(name, lab.controller);
+    expect(lab.controller.run?.offers.clocks, name).toBe(name !== "back");
+  }
+});
 
 test("the line says what each receiver decided, and why", ({ lab }) => {
   begin(lab);

@@ -61,7 +61,9 @@ export function requestState(
     return underWay ?? (unsent && sent(unsent));
   }
   const { id, current, latest } = client;
-  const state = current ? sentOnce(current, goesOn) : latest?.ending && ended(latest.ending, clocks);
+  const state = current
+    ? sentOnce(current, goesOn)
+    : latest?.ending && ended(latest.ending, clocks);
   const named = (text: unknown) => text && shown(words.of_client, { client: clientName(id), text });
   return state && id !== PERSON
     ? { ...state, text: named(state.text), brief: named(state.brief) }

@@ -15,7 +15,7 @@ import { clientName, replicaName, sentence, stateName } from "../../base/text/na
 import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
-import { COMMANDS } from "../../model/commands.js";
+import { COMMANDS, type Command } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
 import type { Sender } from "../../model/input/requests.js";
 import type { State } from "../../model/state/state.js";

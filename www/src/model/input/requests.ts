@@ -46,12 +46,34 @@ export class Requests {
     by: By = "person",
     form?: Pick<Choices, "target">,
   ): Promise<Answer> {
-    const { session, actions } = this.#uses;
+    const { status, session, actions } = this.#uses;
     void session.wake();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const request = () => this.#request(what, how, by, form);
-    const answer = session.delays(by) ? session.whenThere(request, { by }) : request();
+    const send = async () => {
+      actions.prepare("host");
+      try {
+        const run = session.world();
+        const to = form?.target === "leader" ? this.#view?.leader : form?.target;
+        // ANCHOR: request
+        const sequence = run.call("request", what, PERSON, how, to);
+        actions.applied(run);
+        const answered = run.answerTo(sequence);
+        // ANCHOR_END: request
+        if (by === "person") {
+          // As with an action, the outcome of the previous command is now stale.
+          status.clear();
+        }
+        // Scripts and lessons also ask in the user's name, and keep their timing.
+        const request = to ? { operation, reads, to } : { operation, reads };
+        actions.announce({ request }, by, form ? "person" : "host");
+        return answered;
+      } catch (error) {
+        session.recoverFrom(error);
+        throw error;
+      }
+    };
+    const answer = session.delays(by) ? session.whenThere(send, { by }) : send();
     // With this handler a caller may drop the promise without an unhandled rejection.
     answer.then(
       (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
@@ -140,35 +162,6 @@ export class Requests {
         }
       },
     );
-  }
-
-  async #request(
-    operation: Operation,
-    reads: ReadMode | undefined,
-    by: By,
-    form: Pick<Choices, "target"> | undefined,
-  ): Promise<Answer> {
-    const { status, session, actions } = this.#uses;
-    actions.prepare("host");
-    try {
-      const run = session.world();
-      const to = form?.target === "leader" ? this.#view?.leader : form?.target;
-      // ANCHOR: request
-      const sequence = run.call("request", operation, PERSON, reads, to);
-      actions.applied(run);
-      const answer = run.answerTo(sequence);
-      // ANCHOR_END: request
-      if (by === "person") {
-        // As with an action, the outcome of the previous command is now stale.
-        status.clear();
-      }
-      // Scripts and lessons also ask in the user's name, and keep their timing.
-      actions.announce({ request: { operation, reads, to } }, by, form ? "person" : "host");
-      return answer;
-    } catch (error) {
-      session.recoverFrom(error);
-      throw error;
-    }
   }
 }
 
