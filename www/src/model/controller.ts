@@ -92,13 +92,7 @@ export class Controller extends Store {
       { store, live, guide, status, display, pace, calls },
       () => this.wanted,
     );
-    const wanted = new WantedRun(
-      { store, live, host, calls, session },
-      {
-        opened: (opening, by) => this.#opened(opening, by),
-        failed: (opening, by) => this.#failed(opening, by),
-      },
-    );
+    const wanted = new WantedRun({ store, live, host, calls, session }, this.#tried.bind(this));
     const actions = new Actions({ store, live, guide, status, session, wanted });
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
@@ -183,12 +177,6 @@ export class Controller extends Store {
 
   get halted(): boolean {
     return this.pace.halted;
-  }
-
-  set halted(halted: boolean) {
-    if (!this.playing && halted !== this.halted) {
-      this.pace.enter({ kind: halted ? "halted" : "paused" });
-    }
   }
 
   play(): void {
@@ -299,17 +287,16 @@ export class Controller extends Store {
     return true;
   }
 
-  #opened({ source }: Opening, by: By | undefined): void {
-    this.#showOpened(source);
-    if (by) {
-      this.narrator.opened(this.fillsWindow ? "person" : by);
-      this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
-    }
-  }
-
-  #failed({ file }: Opening, by: By | undefined): void {
-    if (file !== undefined && (by === "person" || this.fillsWindow)) {
+  #tried({ source, file }: Opening, by: By | undefined, isOpen: boolean): void {
+    const chooser = by && (this.fillsWindow ? "person" : by);
+    if (isOpen) {
+      this.#showOpened(source);
+    } else if (chooser === "person" && file !== undefined) {
       closeAtNextAction(this);
+    }
+    if (isOpen && by && chooser) {
+      this.narrator.opened(chooser);
+      this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
     }
   }
 

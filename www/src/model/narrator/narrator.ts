@@ -16,7 +16,7 @@ import { lastAsked } from "../world/details.js";
 import type { RunningWorld, When } from "../world/running-world.js";
 import { isSlowMotion } from "../world/speed.js";
 import { NarratorFlow } from "./flow.js";
-import { lineOf, lineOfMoves } from "./line.js";
+import { type Line, lineOf, lineOfMoves } from "./line.js";
 import { MovesFlow } from "./moves-flow.js";
 import { Topics } from "./notes.js";
 import { captionGoal, figureEndUs, hasSettled } from "./plot.js";
@@ -26,7 +26,7 @@ import type { NarratorRoom } from "./room.js";
 import type { SentenceQueue } from "./sentence-queue.js";
 import { SentenceStep } from "./sentence-step.js";
 import { Skipping } from "./skipping.js";
-import { type Slide, toldUntil } from "./told.js";
+import { type Slide, type Told, toldUntil } from "./told.js";
 import { Voice } from "./voice.js";
 
 declare module "../state/state.js" {

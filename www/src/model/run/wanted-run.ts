@@ -45,10 +45,8 @@ type Wanted =
   | { readonly kind: "begun" }
   | { readonly kind: "refused" };
 
-interface Listener {
-  opened(opening: Opening, by: By | undefined): void;
-  failed(opening: Opening, by: By | undefined): void;
-}
+/** Called after an attempt to open a run, unless a first run has failed. */
+type Listener = (opening: Opening, by: By | undefined, isOpen: boolean) => void;
 
 type Needs = Pick<Basics, "store" | "live"> & {
   readonly host: Host;
@@ -324,11 +322,11 @@ export class WantedRun {
       }
     });
     if (isOpen) {
-      this.#listener.opened(resolved as Opening, request.by);
+      this.#listener(request.opening, request.by, true);
     } else if (!isFirst) {
       const { failure = before.failure, givenUp = before.givenUp } = store.state;
       store.set({ failure, givenUp });
-      this.#listener.failed(request.opening, request.by);
+      this.#listener(request.opening, request.by, false);
     }
     return isOpen;
   }
