@@ -256,8 +256,10 @@ const TOPICS: &[Topic] = &[
              answered yet. To test your own program with these files, use `judge --protocol course`.",
             "The default settings are tuned for the course's grades, and are not those of the paper or the laboratory. \
              Pre-vote, check quorum and candidates that catch up are always on.",
-            "Exit status: 0 if every run was correct, whatever its grades; 1 if a run was not; 2 if a file or a setting \
-             is bad.",
+            "As in the course, a get must return the last acknowledged value, so even a linearizable run can fail. The \
+             shipped files pass with seed 1, but advanced-all fails with about 40 % of the seeds.",
+            "Exit status: 0 if every run passed, whatever its grades; 1 if a run failed; 2 if a file or a setting is \
+             bad.",
         ],
     },
     Topic {

@@ -34,6 +34,9 @@
 //! Each answer names the replica that the sender believes to be the leader. A redirected client resends at
 //! once, as a new request. A client never retries on its own: a request without an answer is a failure.
 //!
+//! A get must return the value of the last put that was acknowledged before the get's answer. A linearizable
+//! run can break this rule, for example if a new leader commits a put that the old leader never answered.
+//!
 //! If more gets become puts than the file allows, the course's simulator fails the run. That happens if
 //! requests are few, or if no replica answers. Here such a run is reported as unlucky, and does not fail, if
 //! the client had sent no put or its puts were only pending. A get that can't be made because an earlier put
@@ -50,7 +53,7 @@
 //!
 //! All requests and events reach the world as actions, so a run is a [`Recording`](raftarium_sim::Recording):
 //! a scenario, a seed and interventions. It can be watched and rewound like any other recording, and the
-//! world's checkers apply. The answers must also be linearizable, which is more than the course requires.
+//! world's checkers apply. The answers must also be linearizable, which the course does not check.
 //!
 //! # Limits
 //!
@@ -62,8 +65,10 @@
 #![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
+mod acknowledged;
 pub mod formats;
 mod graded;
+mod ids;
 mod outcome;
 #[cfg(not(target_family = "wasm"))]
 pub mod processes;

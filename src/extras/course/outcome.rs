@@ -48,7 +48,7 @@ pub struct Tally {
     pub failed: u32,
     /// The number of answers that made a client resend its request: redirects, and also `fail` answers.
     pub redirects: u32,
-    /// The number of gets answered with a wrong value.
+    /// The number of gets answered with a value other than the last acknowledged one.
     pub wrong: u32,
     /// The number of keys that hold a value, as far as the clients know.
     pub stored: u32,
@@ -71,11 +71,15 @@ pub struct Tally {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 pub enum Fault {
-    /// A get returned a value other than the one that was put.
-    #[error("a wrong value was returned for {}", counted(.gets, "get"))]
+    /// A get returned a value other than the last acknowledged one.
+    #[error("{}", wrong_values_text(*gets, *before_acknowledgement, *is_linearizable))]
     WrongValues {
         /// The number of gets with a wrong value.
         gets: u32,
+        /// The number of those gets that returned the value of a put before its acknowledgement.
+        before_acknowledgement: u32,
+        /// True if the checker found the history linearizable. False if it is not, or if the checker gave up.
+        is_linearizable: bool,
     },
     /// The answers contradict each other.
     #[error("the answers for key {key} are not linearizable")]
@@ -201,12 +205,9 @@ impl Tally {
 
     /// Returns the reasons why these counts fail the file's criteria. `gets_drawn` is the number of the
     /// file's requests that were drawn as gets. As in the course's simulator, shares are relative to the
-    /// requests drawn, whether sent or not.
+    /// requests drawn, whether sent or not. The caller reports wrong values, because only it can explain them.
     pub(crate) fn faults(&self, file: &TestFile, gets_drawn: u32) -> Vec<Fault> {
         let mut faults = Vec::new();
-        if self.wrong > 0 {
-            faults.push(Fault::WrongValues { gets: self.wrong });
-        }
         // The course also fails a run that a packet storm ends before its first put.
         if self.stored == 0 && file.requests > 0 {
             faults.push(Fault::NothingStored);
@@ -286,6 +287,21 @@ pub(crate) fn median_of<'a>(file: &TestFile, runs: impl Iterator<Item = &'a Tall
         grade(Figure::Duplicates, tiers.duplicates),
         grade(Figure::MedianLatency, tiers.median_latency),
     ]
+}
+
+/// Returns the message for [`Fault::WrongValues`].
+fn wrong_values_text(gets: u32, before_acknowledgement: u32, is_linearizable: bool) -> String {
+    let gets = counted(gets, "wrong get");
+    let rule =
+        format!("the course counts {gets}, because it accepts only the last acknowledged value");
+    match (is_linearizable, before_acknowledgement) {
+        (false, _) => rule,
+        (true, 0) => format!("{rule}; the history is linearizable"),
+        (true, early) => format!(
+            "{rule}; the history is linearizable, but {} saw a put before its acknowledgement",
+            counted(early, "get")
+        ),
+    }
 }
 
 /// Returns the message for [`Fault::Unanswered`]. There may be more unanswered puts than were drawn, because
@@ -415,12 +431,11 @@ mod tests {
         };
         assert_eq!(good.faults(&file(), gets_drawn), []);
         assert_eq!(good.failures(), 50);
-        let spoils: [(Spoil, &str); 7] = [
+        let spoils: [(Spoil, &str); 6] = [
             (
                 |tally| tally.puts_answered = 1,
                 "99 puts were not answered, counting gets that became puts for lack of a key; the limit is 9",
             ),
-            (|it| it.wrong = 1, "a wrong value was returned for 1 get"),
             (|it| it.stored = 0, "nothing was stored"),
             (
                 |it| it.gets_answered = 358,
@@ -444,6 +459,22 @@ mod tests {
             assert!(faults[0].to_string().starts_with(said), "{}", faults[0]);
             assert_eq!(tally.unlucky(&file(), gets_drawn), None);
         }
+    }
+
+    #[test]
+    fn the_text_of_wrong_gets_claims_only_what_was_found() {
+        let claims = |before_acknowledgement, is_linearizable| {
+            let fault = Fault::WrongValues {
+                gets: 3,
+                before_acknowledgement,
+                is_linearizable,
+            };
+            let text = fault.to_string();
+            ["3 wrong gets", "is linearizable", "saw a put"].map(|claim| text.contains(claim))
+        };
+        assert_eq!(claims(2, true), [true, true, true]);
+        assert_eq!(claims(0, true), [true, true, false]);
+        assert_eq!(claims(2, false), [true, false, false]);
     }
 
     #[test]

@@ -7,8 +7,8 @@ use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::{Answer, ClientId, Operation};
 use raftarium_raft::rng::Pcg32;
 use raftarium_runs::test_file::{
-    CLIENTS, Clients, EventKind, Expected, Plan, Planned, Scheduled, Settings, TestFile, choose,
-    majority, plan,
+    CLIENTS, Clients, EventKind, Plan, Planned, Scheduled, Settings, TestFile, choose, majority,
+    plan,
 };
 use raftarium_sim::action::{Action, Target};
 use raftarium_sim::notice::{AttemptEnd, TraceEvent};
@@ -16,6 +16,7 @@ use raftarium_sim::scenario::{ScenarioError, Workload};
 use raftarium_sim::view::Endpoint;
 use raftarium_sim::{Moment, Recorder, Recording, Refused, World};
 
+use super::acknowledged::Acknowledged;
 use super::graded::Totals;
 use super::outcome::{Fault, Outcome, Tally};
 use super::transcript::{Attempt, Reply, Transcript};
@@ -41,6 +42,9 @@ pub struct Run {
     living: Vec<ReplicaId>,
     senders: Senders,
     tally: Tally,
+    acknowledged: Acknowledged,
+    /// The number of wrong gets that returned the value of a put before its acknowledgement.
+    gets_before_acknowledgement: u32,
     /// The latency of each attempt that has ended, in ascending order.
     latencies_us: Vec<u64>,
     history: History,
@@ -54,8 +58,6 @@ pub struct Run {
 struct Request {
     client: usize,
     operation: Operation,
-    /// The valid answers, if the request is a get.
-    expected: Option<Expected>,
 }
 
 /// One attempt to send a request, with its own id, that has not been answered yet.
@@ -108,6 +110,8 @@ impl Run {
                 sent: 0,
             },
             tally: Tally::default(),
+            acknowledged: Acknowledged::default(),
+            gets_before_acknowledgement: 0,
             latencies_us: Vec::new(),
             history: History::new(Value::Null),
             transcript: None,
@@ -189,11 +193,20 @@ impl Run {
         tally.median_latency_us = self.median_latency_us();
         tally.latency_us_max = self.latencies_us.last().copied().unwrap_or(0);
         tally.duplicates = self.extra_answers();
-        let mut faults = tally.faults(&self.file, self.gets_drawn);
+        let verdict = self.history.check(History::STEPS_MAX);
+        let mut faults = Vec::new();
+        if tally.wrong > 0 {
+            faults.push(Fault::WrongValues {
+                gets: tally.wrong,
+                before_acknowledgement: self.gets_before_acknowledgement,
+                is_linearizable: matches!(verdict, Verdict::Linearizable),
+            });
+        }
+        faults.extend(tally.faults(&self.file, self.gets_drawn));
         if let Some(violation) = self.world.violation() {
             faults.push(Fault::Broken(violation.clone()));
         }
-        if let Verdict::NotLinearizable(part) = self.history.check(History::STEPS_MAX) {
+        if let Verdict::NotLinearizable(part) = verdict {
             let key = part.key.to_string();
             faults.push(Fault::NotLinearizable { key });
         }
@@ -247,17 +260,14 @@ impl Run {
     fn request(&mut self, is_get: bool) {
         let turn = self.clients.turn(is_get);
         self.tally.gets_not_made += u32::from(turn.without_key);
-        let expected = if let Operation::Get { key } = &turn.operation {
+        if matches!(turn.operation, Operation::Get { .. }) {
             self.tally.gets += 1;
-            Some(self.clients.expected(turn.client, key))
         } else {
             self.tally.puts += 1;
-            None
-        };
+        }
         self.send(Request {
             client: turn.client,
             operation: turn.operation,
-            expected,
         });
     }
 
@@ -355,15 +365,16 @@ impl Run {
             (Operation::Put { key, value }, Answer::Written) => {
                 self.tally.puts_answered += 1;
                 self.clients.confirm(client, key, value);
+                self.acknowledged.record(key, value);
             }
             (Operation::Get { key }, Answer::Value { value }) => {
                 self.tally.gets_answered += 1;
-                let expected = request.expected.as_ref();
-                let correct = expected.is_some_and(|expected| {
-                    self.clients
-                        .is_correct(client, key, expected, value.as_deref())
-                });
-                self.tally.wrong += u32::from(!correct);
+                let value = value.as_deref();
+                if !self.acknowledged.accepts(key, value) {
+                    self.tally.wrong += 1;
+                    let is_early = value.is_some_and(|it| self.clients.is_unconfirmed(client, it));
+                    self.gets_before_acknowledgement += u32::from(is_early);
+                }
             }
             // Any other answer is no success, so the request counts as a failure.
             _ => {}

@@ -8,8 +8,7 @@ use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::{Answer, ClientId, Operation};
 use serde::Serialize;
 
-/// The course's id for “no known leader”.
-const NO_LEADER: &str = "FFFF";
+use super::ids;
 
 /// A message to or from a client, as the course's simulator would see it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -109,7 +108,7 @@ impl Transcript {
         }
     }
 
-    /// Adds a request. `leader` is the leader that its client has last heard of.
+    /// Adds a request. `leader` is the leader that its client knows.
     pub(super) fn request(
         &mut self,
         event: u64,
@@ -123,8 +122,8 @@ impl Transcript {
         };
         let datagram = Datagram {
             src: self.client_id(attempt),
-            dst: replica_id(attempt.replica),
-            leader: leader_id(leader),
+            dst: ids::replica(place_of(attempt.replica)),
+            leader: ids::leader(leader.map(place_of)),
             kind,
             mid: message_id(attempt),
             key: Some(operation.key()),
@@ -147,9 +146,9 @@ impl Transcript {
             Reply::Fail => (MessageType::Fail, None),
         };
         let datagram = Datagram {
-            src: replica_id(attempt.replica),
+            src: ids::replica(place_of(attempt.replica)),
             dst: self.client_id(attempt),
-            leader: leader_id(leader),
+            leader: ids::leader(leader.map(place_of)),
             kind,
             mid: message_id(attempt),
             key: None,
@@ -168,19 +167,14 @@ impl Transcript {
         });
     }
 
-    /// The clients' ids follow those of the replicas.
     fn client_id(&self, attempt: &Attempt) -> String {
-        format!("{:04X}", usize::from(self.replicas) + attempt.client)
+        ids::client(self.replicas.into(), attempt.client)
     }
 }
 
-/// The course counts its replicas from 0.
-fn replica_id(replica: ReplicaId) -> String {
-    format!("{:04X}", replica.0 - 1)
-}
-
-fn leader_id(leader: Option<ReplicaId>) -> String {
-    leader.map_or_else(|| NO_LEADER.to_owned(), replica_id)
+/// The world counts its replicas from 1.
+fn place_of(replica: ReplicaId) -> usize {
+    usize::from(replica.0) - 1
 }
 
 /// The course draws 16 random characters. A counter is as unique, and easier to follow.

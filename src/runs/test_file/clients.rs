@@ -1,7 +1,4 @@
-//! The eight clients of a test file: their requests, the replicas that they contact, and the values that they
-//! expect.
-
-use std::collections::BTreeMap;
+//! The eight clients of a test file: their requests, and the replicas that they contact.
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::Operation;
@@ -32,8 +29,6 @@ struct Client {
     leader: Option<ReplicaId>,
     /// The keys that the client has put successfully, in the order of their first success.
     known: Vec<String>,
-    /// All of the client's keys, including those without a confirmed put.
-    registers: BTreeMap<String, Register>,
     /// The client's puts to all keys, in request order.
     puts: Vec<Put>,
     /// For each get for which the client had no key, the number of puts that it had sent by then.
@@ -55,24 +50,6 @@ pub struct Early {
     pub before_any_put: u32,
     /// The number of gets whose client had only pending puts, all of which were answered later.
     pub while_puts_waited: u32,
-}
-
-/// The puts of a client under one of its own keys. No two clients put under the same key.
-#[derive(Clone, Debug, Default)]
-struct Register {
-    /// The puts in request order.
-    puts: Vec<Put>,
-    /// The index of the put that was confirmed last.
-    confirmed: Option<usize>,
-}
-
-/// The values that are valid answers to a get.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Expected {
-    /// The values that were possible when the get was sent.
-    values: Vec<String>,
-    /// The number of puts to the key before the get was sent. The values of later puts are possible too.
-    puts: usize,
 }
 
 /// The client whose turn it is, and its operation.
@@ -128,13 +105,10 @@ impl Clients {
             };
             self.values += 1;
             let value = format!("v{}", self.values);
-            let register = client.registers.entry(key.clone()).or_default();
-            let put = Put {
+            client.puts.push(Put {
                 value: value.clone(),
                 is_confirmed: false,
-            };
-            register.puts.push(put.clone());
-            client.puts.push(put);
+            });
             Operation::Put { key, value }
         };
         Turn {
@@ -160,15 +134,17 @@ impl Clients {
     }
 
     /// Returns the replica that a client contacts: the leader that it last heard of if that is alive, or else
-    /// a random live replica, if any.
+    /// a random live replica, if any. As in the course, the client forgets a dead leader.
     pub fn target(&mut self, client: usize, living: &[ReplicaId]) -> Option<ReplicaId> {
-        let leader = self.each[client].leader.filter(|it| living.contains(it));
+        let leader = &mut self.each[client].leader;
+        leader.take_if(|it| !living.contains(it));
         leader.or_else(|| {
             (!living.is_empty()).then(|| living[choose(&mut self.targets, living.len())])
         })
     }
 
-    /// The leader that a client has last heard of.
+    /// Returns the leader that a client names in its request: the last one that it heard of, unless it has
+    /// forgotten that one.
     pub fn leader(&self, client: usize) -> Option<ReplicaId> {
         self.each[client].leader
     }
@@ -185,54 +161,22 @@ impl Clients {
         }
     }
 
-    /// Returns the valid answers to a get sent now: the last confirmed value, the value of any unconfirmed
-    /// put, or a value that is put while the get is pending.
-    pub fn expected(&self, client: usize, key: &str) -> Expected {
-        let register = self.each[client].registers.get(key);
-        let puts = register.map_or(&[][..], |it| &it.puts);
-        let confirmed = register.and_then(|it| it.confirmed);
-        let mut values = Vec::new();
-        for (place, put) in puts.iter().enumerate() {
-            if !put.is_confirmed || Some(place) == confirmed {
-                values.push(put.value.clone());
-            }
-        }
-        Expected {
-            values,
-            puts: puts.len(),
-        }
-    }
-
-    /// True if `value` is a valid answer to the get.
-    pub fn is_correct(
-        &self,
-        client: usize,
-        key: &str,
-        expected: &Expected,
-        value: Option<&str>,
-    ) -> bool {
-        let Some(value) = value else { return false };
-        let since = self.each[client].registers.get(key);
-        let mut since = since.into_iter().flat_map(|it| &it.puts[expected.puts..]);
-        expected.values.iter().any(|it| it == value) || since.any(|put| put.value == value)
-    }
-
     /// Records that a put has succeeded.
     pub fn confirm(&mut self, client: usize, key: &str, value: &str) {
         let client = &mut self.each[client];
-        let Some(register) = client.registers.get_mut(key) else {
+        let Some(put) = client.puts.iter_mut().find(|put| put.value == value) else {
             return;
         };
-        let Some(place) = register.puts.iter().position(|put| put.value == value) else {
-            return;
-        };
-        register.puts[place].is_confirmed = true;
-        if let Some(put) = client.puts.iter_mut().find(|put| put.value == value) {
-            put.is_confirmed = true;
-        }
-        if register.confirmed.replace(place).is_none() {
+        put.is_confirmed = true;
+        if !client.known.iter().any(|known| known == key) {
             client.known.push(key.to_owned());
         }
+    }
+
+    /// True if the client has sent a put of this value, and does not know yet that it has succeeded.
+    pub fn is_unconfirmed(&self, client: usize, value: &str) -> bool {
+        let mut puts = self.each[client].puts.iter();
+        puts.any(|put| put.value == value && !put.is_confirmed)
     }
 
     /// Returns the number of keys with at least one successful put.
@@ -333,29 +277,13 @@ mod tests {
     }
 
     #[test]
-    fn a_get_may_see_unconfirmed_and_later_puts_but_no_overwritten_value() {
+    fn a_put_is_unconfirmed_until_it_succeeds() {
         let mut clients = Clients::new(3);
-        let (owner, key, first) = put(&mut clients);
-        clients.confirm(owner, &key, &first);
-        let again = |clients: &mut Clients| loop {
-            let (client, other, value) = put(clients);
-            if client == owner && other == key {
-                return value;
-            }
-        };
-        let second = again(&mut clients);
-        let expected = clients.expected(owner, &key);
-        let correct = |clients: &Clients, expected: &Expected, value: &str| {
-            clients.is_correct(owner, &key, expected, Some(value))
-        };
-        assert!(correct(&clients, &expected, &first) && correct(&clients, &expected, &second));
-        clients.confirm(owner, &key, &second);
-        let after = clients.expected(owner, &key);
-        assert!(!correct(&clients, &after, &first) && correct(&clients, &after, &second));
-        let third = again(&mut clients);
-        assert!(correct(&clients, &after, &third));
-        assert!(!correct(&clients, &after, "else"));
-        assert!(!clients.is_correct(owner, &key, &after, None));
+        let (owner, key, value) = put(&mut clients);
+        assert!(clients.is_unconfirmed(owner, &value));
+        assert!(!clients.is_unconfirmed(owner, "never put"));
+        clients.confirm(owner, &key, &value);
+        assert!(!clients.is_unconfirmed(owner, &value));
     }
 
     #[test]
@@ -369,6 +297,8 @@ mod tests {
             contacted.extend(clients.target(3, &living[..2]));
         }
         assert_eq!(contacted, living[..2].iter().copied().collect());
+        assert_eq!(clients.leader(3), None);
+        clients.hear(3, Some(ReplicaId(4)));
         clients.forget();
         assert!((0..50).any(|_| clients.target(3, &living) != Some(ReplicaId(4))));
         assert_eq!(clients.target(3, &[]), None);

@@ -18,7 +18,7 @@ mod shipped;
 mod watch;
 
 pub use choice::{Choice, Reads};
-pub use clients::{Clients, Expected, Turn, choose};
+pub use clients::{Clients, Turn, choose};
 pub use decimal::Decimal;
 pub use file::{Event, EventKind, TestFile};
 pub use plan::{Plan, Planned, Scheduled, majority, plan};

@@ -82,8 +82,27 @@ fn each_attempt_has_a_new_id_and_its_reply_goes_back_to_its_client() {
             leaders.insert(json["dst"].to_string(), json["leader"].clone());
         }
     }
-    let eight = (5..13).map(|id| format!("{id:04X}"));
+    // The course gives these ids to the clients of five replicas.
+    let eight = (0x15..=0x1C).map(|id| format!("{id:04X}"));
     assert_eq!(clients, eight.collect());
+}
+
+#[test]
+fn a_request_names_no_leader_once_that_leader_is_dead() {
+    let mut named = BTreeMap::new();
+    let mut forgotten = 0;
+    for message in built_in("crash-leader").messages {
+        let json: Value = serde_json::from_str(&message.json).expect("it is JSON");
+        if !matches!(message.kind, MessageType::Put | MessageType::Get) {
+            named.insert(json["dst"].to_string(), json["leader"].clone());
+        } else if json["leader"] == "FFFF" {
+            let heard = named.get(&json["src"].to_string());
+            forgotten += usize::from(heard.is_some_and(|leader| leader != "FFFF"));
+        } else {
+            assert_eq!(json["leader"], json["dst"], "{json}");
+        }
+    }
+    assert_eq!(forgotten, 1_222);
 }
 
 #[test]

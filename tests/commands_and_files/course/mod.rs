@@ -9,6 +9,7 @@
 
 mod graded;
 mod lenient;
+mod wrong_gets;
 
 use std::path::{Path, PathBuf};
 

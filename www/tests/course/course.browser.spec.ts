@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 
 import type { Locator, Page } from "@playwright/test";
+import words from "../../../src/text/en/page.json" with { type: "json" };
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test, view } from "../cluster.js";
 import { showTab, use } from "../menus.mjs";
@@ -148,6 +149,7 @@ test("the table runs the built-in files", async ({ page }) => {
     await course.getByRole("spinbutton", { name: "Runs per file" }).fill("1");
     await course.getByRole("button", { name: "Run the built-in files" }).click();
     await expect(course.getByRole("status")).toHaveText("Done: 16 passed, 0 failed.");
+    await expect(page.getByText(words.course_built_in)).toBeVisible();
     expect(await saved(page, course, "Save as Markdown")).toBe(pinned("shipped.md"));
     expect(await saved(page, course, "Save as CSV")).toBe(pinned("shipped.csv"));
     // The table shows the same.

@@ -99,6 +99,15 @@ test("a failing file's waiting requests fail only at the end", async ({ lab: _ }
   expect(Number(scored.totals[1])).toBeGreaterThan(5);
 });
 
+test("a run with wrong gets fails, and the strip says that it is linearizable", async ({
+  lab: _,
+}) => {
+  using scored = await Scored.start("advanced-all", 13);
+  scored.press("Go to the end");
+  expect(scored.status).toContain("fails");
+  expect(scored.texts(".remark")).toEqual([expect.stringMatching(/27 wrong gets.*linearizable/)]);
+});
+
 test("an action leaves the graded run, before its end and after it, and a button leads back", async ({
   lab: _,
 }) => {

@@ -8,10 +8,12 @@ use raftarium_raft::{ReplicaId, kv};
 use serde_json::json;
 use xxhash_rust::xxh64::xxh64;
 
-use super::datagram::{BROADCAST, Datagram};
+use super::datagram::Datagram;
 use super::journeys::Journey;
 use super::pairs::Duplicate;
 use super::{Command, Simulator};
+use crate::acknowledged::Acknowledged;
+use crate::ids;
 
 /// The maximum number of attempts per request that a report keeps. A redirected request is resent again and
 /// again while there is no leader, which would crowd out everything else.
@@ -30,8 +32,9 @@ pub(super) struct Requests {
     completed: BTreeMap<String, Option<usize>>,
     /// The recorded answers to such ids.
     pub(super) duplicates: Vec<Duplicate>,
-    /// For each key, the index in `all` of the put that was acknowledged last.
-    acknowledged: BTreeMap<String, usize>,
+    acknowledged: Acknowledged,
+    /// For each key, the index in `all` of the put that was acknowledged last. A failure cites that put.
+    last_puts: BTreeMap<String, usize>,
     /// A histogram of latencies: the number of answers for each latency in microseconds.
     pub(super) latencies_us: BTreeMap<u64, u64>,
 }
@@ -87,8 +90,7 @@ impl Simulator {
         let key = self.digits(turn.operation.key()).to_uppercase();
         // As in the course, a value is derived from the last acknowledged one. So concurrent puts have the
         // same value, and their order does not matter.
-        let last = self.requests.acknowledged.get(&key);
-        let last = last.and_then(|&put| self.requests.all[put].value.as_ref());
+        let last = self.requests.acknowledged.value(&key);
         let value = (!is_get).then(|| self.digits(last.unwrap_or(&key)));
         if let Some(value) = &value {
             self.values.add(value, self.requests.all.len());
@@ -137,13 +139,13 @@ impl Simulator {
         request.sendings += 1;
         request.sent_us = self.now_us;
         let (from, to) = (self.lives.len() + request.client, usize::from(target.0));
-        let is_leader = self.clients.leader(request.client) == Some(target);
+        let leader = self.clients.leader(request.client);
         let kind = request.kind();
         let mid = format!("{MID_PREFIX}{place:05}S{:09}", request.sendings);
         let mut message = json!({
             "src": self.ids[from],
             "dst": self.ids[to],
-            "leader": if is_leader { &self.ids[to] } else { BROADCAST },
+            "leader": ids::leader(leader.map(|id| id.0.into())),
             "type": kind,
             "MID": mid,
             "key": request.key,
@@ -242,17 +244,18 @@ impl Simulator {
         operation.answered_by = Some(by);
         operation.ended_us = Some(self.now_us);
         operation.outcome = Outcome::Ok;
-        if let kv::Operation::Put { key, value } = &request.drawn {
+        if let kv::Operation::Put { key, value } = &request.drawn
+            && let Some(sent_value) = &request.value
+        {
             self.tally.puts_answered += 1;
             self.clients.confirm(request.client, key, value);
-            self.requests
-                .acknowledged
-                .insert(request.key.clone(), place);
+            self.requests.acknowledged.record(&request.key, sent_value);
+            self.requests.last_puts.insert(request.key.clone(), place);
             return Ok(());
         }
         self.tally.gets_answered += 1;
-        let put = self.requests.acknowledged[&request.key];
-        if self.requests.all[put].value.as_deref() != value {
+        if !self.requests.acknowledged.accepts(&request.key, value) {
+            let put = self.requests.last_puts[&request.key];
             let failure = self.wrong_value(put, place, by, value.unwrap_or_default());
             self.recorder.run.failure = Some(failure);
         }

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::value::RawValue;
 
-/// The broadcast address, which also means "no leader is known".
-pub(super) const BROADCAST: &str = "FFFF";
+use crate::ids::BROADCAST;
 
 /// The fields of a message that the simulator reads. The replicas may use any others.
 pub(super) struct Datagram {

@@ -2,13 +2,11 @@
 //! This module does no I/O: the caller passes in datagrams and the time, and executes the commands returned.
 //!
 //! The [`course`](crate) module defines the meaning of a file and the grading. Its simulated runs are
-//! more lenient than the course's simulator in four ways. This module follows the course's simulator in all
-//! four, because a student wants to know the course's verdict:
+//! more lenient than the course's simulator in three ways. This module follows the course's simulator in all
+//! three, because a student wants to know the course's verdict:
 //!
 //! - The leader is the replica named in the `leader` field of the latest message. During a partition, only
 //!   messages from the majority count.
-//! - A get must be answered with the value of the last put that was acknowledged before that answer.
-//!   This is stricter than linearizability, so there is no order to search for.
 //! - A get has no key to read until one of its client's puts has succeeded. Too many such gets fail the run.
 //!   They are excused only if the gets drawn before their client's first put already exceed the limit.
 //! - Requests and events that are due are processed only when a replica sends or prints something, or after
@@ -37,7 +35,7 @@ use std::mem;
 
 use claims::Claims;
 use clients::Requests;
-use datagram::{BROADCAST, Datagram};
+use datagram::Datagram;
 pub use escape::Escape;
 pub(crate) use escape::EscapeKind;
 use raftarium_judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
@@ -52,6 +50,7 @@ use values::{Receipt, Values};
 pub use verdict::Verdict;
 
 use crate::Tally;
+use crate::ids::{self, BROADCAST};
 
 /// The course's simulator sleeps this long if no replica wakes it.
 const SLEEP_US: u64 = 100_000;
@@ -128,10 +127,10 @@ pub struct Simulator {
 impl Simulator {
     /// Starts a run. Each replica has `wait_us` to send `hello`.
     pub fn new(file: TestFile, seed: u64, wait_us: u64) -> Self {
-        // Number the replicas from 0, as the course does: some implementations rely on that.
-        let ids = |from, count| (from..from + count).map(|it: u16| format!("{it:04X}"));
-        let replicas: Vec<String> = ids(0, file.replicas).collect();
-        let client_ids: Vec<String> = ids(file.replicas + 16, CLIENTS).collect();
+        let replicas: Vec<String> = (0..file.replicas.into()).map(ids::replica).collect();
+        let client_ids: Vec<String> = (0..CLIENTS.into())
+            .map(|place| ids::client(replicas.len(), place))
+            .collect();
         let mut clients = Clients::new(seed);
         let Plan {
             mut schedule,
