@@ -244,7 +244,9 @@ export const COMMANDS = {
   inspectCluster: {
     ...named("inspect_cluster", "Escape"),
     run: (controller) =>
-      controller.state.splitting ? controller.selection.split(false) : controller.selection.inspect(undefined),
+      controller.state.splitting
+        ? controller.selection.split(false)
+        : controller.selection.inspect(undefined),
   },
   help: {
     ...named("help", "?"),

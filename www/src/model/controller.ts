@@ -8,7 +8,6 @@ import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
 import { runSummary } from "../base/text/run-summary.js";
 import { isLink } from "../base/wasm/load.js";
-import type { Subject } from "../picture/scene/subject.js";
 import { closeAtNextAction } from "./input/file-error.js";
 import { LogScroller } from "./input/log-window.js";
 import { Requests } from "./input/requests.js";
@@ -36,7 +35,6 @@ import {
   type StageMode,
   type State,
   stateAtFirst,
-  type Tab,
 } from "./state/state.js";
 import { StatusLine } from "./state/status.js";
 import { englishMessage, Store, type WordedFailure } from "./state/store.js";

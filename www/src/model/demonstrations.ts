@@ -95,7 +95,9 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     controller.open(REPAIR.scenario);
     controller.time.jumpTo(REPAIR.us);
     controller.showAs("ring");
-    onceDrawn(controller, () => controller.selection.openMenu({ kind: "replica", id: REPAIR.leader }, true));
+    onceDrawn(controller, () =>
+      controller.selection.openMenu({ kind: "replica", id: REPAIR.leader }, true),
+    );
     return words.variables;
   },
   two_leaders: withLeader((controller, { id }) => {

@@ -132,7 +132,10 @@ test("the laboratory can be translated", async ({ page }) => {
     comparison: "raft-comparison h2",
   };
   for (const tab of TABS) {
-    await cluster.evaluate(({ controller }: RaftCluster, tab) => controller.selection.showTab(tab), tab);
+    await cluster.evaluate(
+      ({ controller }: RaftCluster, tab) => controller.selection.showTab(tab),
+      tab,
+    );
     await check(cluster.locator(parts[tab] ?? tab));
   }
   await call(cluster, ({ controller }) => controller.selection.showTab("settings"));

@@ -6,7 +6,6 @@
  * element. The code therefore checks after each event that its world is still the current one.
  */
 
-import type { WantedRun } from "./wanted-run.js";
 import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import { givenUp, howFar, loadingText } from "../../base/text/failures.js";
 import { inEnglish } from "../../base/text/language.js";
@@ -25,6 +24,7 @@ import type { Pace } from "./pace.js";
 import { Presenter } from "./presenter.js";
 import { leave, type Resident, settle } from "./residents.js";
 import type { Display } from "./shown.js";
+import type { WantedRun } from "./wanted-run.js";
 
 // Errors that a host's code catches are always in English, so that people can search for them.
 const NOT_YET = "The cluster is not ready yet: wait for raft-ready.";
