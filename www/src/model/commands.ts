@@ -76,11 +76,11 @@ export const COMMANDS = {
   },
   step: {
     ...named("step", "."),
-    run: afterSeek((controller) => controller.step()),
+    run: afterSeek((controller) => controller.steps.forwards("event")),
   },
   stepOverTicks: {
     ...named("step_over_ticks", ">"),
-    run: afterSeek((controller) => controller.stepOverTicks()),
+    run: afterSeek((controller) => controller.steps.forwards("no_tick")),
   },
   eventBack: {
     ...named("step_back", ","),

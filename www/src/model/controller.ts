@@ -26,10 +26,10 @@ import { Display } from "./run/shown.js";
 import { WantedRun } from "./run/wanted-run.js";
 import type { By } from "./state/activity.js";
 import type { Opening } from "./state/opening.js";
-import type { Instruments } from "./state/state.js";
 import {
   type EventFilter,
   FIRST_SCENARIO,
+  type Instruments,
   isInstrument,
   offers,
   type StageMode,
@@ -47,7 +47,7 @@ import type { Platform } from "./world/platform.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 import { FIRST_SPEED } from "./world/speed.js";
 
-/** The controller of one element. `apply` is its only method that throws. */
+/** The controller of one element. None of its own methods throws. */
 export class Controller extends Store {
   readonly session: Session;
   readonly wanted: WantedRun;
@@ -72,10 +72,12 @@ export class Controller extends Store {
   readonly requests: Requests;
   /** @internal */
   readonly poster: Poster;
+  /** @internal */
+  readonly actions: Actions;
+  /** @internal */
+  readonly status: StatusLine;
   readonly #live: Live = { run: undefined, loop: undefined, frame: undefined };
-  readonly #status: StatusLine;
   readonly #display: Display;
-  readonly #actions: Actions;
 
   constructor(target: EventTarget, platform: Platform, host: Host) {
     super(target, platform, stateAtFirst(!platform.prefersStillness(), FIRST_SPEED));
@@ -95,13 +97,13 @@ export class Controller extends Store {
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
     const poster = new Poster({ store, host, live, display, time });
-    this.#status = status;
+    this.status = status;
     this.#display = display;
     this.pace = pace;
     this.host = host;
     this.session = session;
     this.wanted = wanted;
-    this.#actions = actions;
+    this.actions = actions;
     this.time = time;
     this.narrator = narrator;
     this.poster = poster;
@@ -173,26 +175,12 @@ export class Controller extends Store {
     }
   }
 
-  get halted(): boolean {
-    return this.pace.halted;
-  }
-
   play(): void {
     this.playing = true;
   }
 
   pause(): void {
     this.playing = false;
-  }
-
-  /** Pauses, and runs the next event of any kind. */
-  step(): void {
-    this.steps.forwards("event");
-  }
-
-  /** Pauses, and runs up to and including the next event that is not a clock tick. */
-  stepOverTicks(): void {
-    this.steps.forwards("no_tick");
   }
 
   /**
@@ -203,35 +191,22 @@ export class Controller extends Store {
     this.time.seek({ to: { events } });
   }
 
-  /** @internal */
-  moveForHost(move: () => void): void {
-    this.#actions.moveForHost(move);
-  }
-
   // --- actions and requests ---
 
-  apply(action: Action, by: By = "person"): void {
-    this.#actions.apply(action, by);
-  }
-
   attempt(action: Action, by: By = "person"): boolean {
-    return this.#actions.attempt(action, by);
+    return this.actions.attempt(action, by);
   }
 
   /** Applies the actions of one press of the user, until one is refused. Returns true if none is. @internal */
   press(...actions: Action[]): boolean {
-    return this.#actions.press(() => actions.every((action) => this.attempt(action))) ?? false;
-  }
-
-  attemptQuietly(...actions: Action[]): boolean {
-    return this.#actions.attemptQuietly(...actions);
+    return this.actions.press(() => actions.every((action) => this.attempt(action))) ?? false;
   }
 
   /** Returns to just before the last press, paused, on a branch without it. @internal */
   undo(): void {
-    const { time, narrator } = this;
-    const uses = { store: this, live: this.#live, status: this.#status, actions: this.#actions };
-    undoLastPress({ ...uses, time, narrator }, this.state.revisedActions ?? []);
+    const { status, actions, time, narrator } = this;
+    const uses = { store: this, live: this.#live, status, actions, time, narrator };
+    undoLastPress(uses, this.state.revisedActions ?? []);
   }
 
   // --- choosing the scenario and the seed ---
@@ -294,7 +269,7 @@ export class Controller extends Store {
     }
     if (isOpen && by && chooser) {
       this.narrator.opened(chooser);
-      this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
+      this.actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
     }
   }
 
@@ -310,17 +285,7 @@ export class Controller extends Store {
 
   /** Puts a sentence into the status line. */
   say(text: string): void {
-    this.#status.show(text, "message");
-  }
-
-  /** Covers the status line until `endHint` is called, or until the next step or status. @internal */
-  showHint(text: string): void {
-    this.#status.showHint(text);
-  }
-
-  /** @internal */
-  endHint(): void {
-    this.#status.endHint();
+    this.status.show(text, "message");
   }
 
   /**
@@ -336,7 +301,7 @@ export class Controller extends Store {
       sharedRun: isShared ? { link: source, actions } : undefined,
     });
     if (isShared && this.run) {
-      this.#status.show(runSummary(actions, this.run) ?? "", "summary");
+      this.status.show(runSummary(actions, this.run) ?? "", "summary");
     }
     const isLinked = this.sharing.showAsLinked(source);
     if (!this.state.seeking && this.run?.enter(this.run.timekeeping.awaitsMove)) {
@@ -353,7 +318,7 @@ export class Controller extends Store {
     }
     this.pause();
     if (this.time.isAtStart) {
-      this.#status.show(
+      this.status.show(
         this.pace.isStill ? words.paused_for_stillness : words.paused_at_start,
         "start",
       );
@@ -368,16 +333,6 @@ export class Controller extends Store {
   /** Makes the parts read their colours again. */
   refreshTheme(): void {
     this.set({ colours: this.state.colours + 1 });
-  }
-
-  /** Takes note that a script wants time to run. @internal */
-  noteCall(): void {
-    this.#actions.noteCall();
-  }
-
-  /** Makes the parts release their canvases, or draw them again. @internal */
-  setOffScreen(offScreen: boolean): void {
-    this.set({ offScreen });
   }
 
   /** The laboratory's instruments, if the element has the attribute `instruments`. */
@@ -415,12 +370,6 @@ export class Controller extends Store {
     this.redraw();
   }
 
-  /** @internal */
-  showAliases(aliases: readonly string[]): void {
-    this.set({ aliases });
-    this.refreshTheme();
-  }
-
   showHelp(topic: State["helpShown"] = "keys"): void {
     this.set({ helpShown: topic });
   }
@@ -430,7 +379,7 @@ export class Controller extends Store {
     const message = englishMessage(failure);
     super.fail(failure, harm);
     if (failure.code === "stopped") {
-      this.#actions.report("person", { watched: {} }, { stopped: { message } });
+      this.actions.report("person", { watched: {} }, { stopped: { message } });
     }
   }
 }

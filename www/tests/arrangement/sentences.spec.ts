@@ -48,7 +48,7 @@ test("the sentence names the awaited entry, and each step names its event", ({ l
 
 test("at the level steps, a step over the user's action names it", ({ lab }) => {
   embed(lab, "steps");
-  lab.controller.apply({ crash: { replica: 3 } }, "host");
+  lab.controller.actions.apply({ crash: { replica: 3 } }, "host");
   lab.drawFrame();
   expect(press(lab, "stepBack")).toBe("Next: R3 crashes.");
   expect(press(lab, "stepForward")).toMatch(/^Just now: R3 crashes\. R3 has lost commitIndex/);

@@ -39,7 +39,7 @@ test("the first visit fits each window", { tag: "@wide" }, async ({ page }) => {
       await goTo(cluster, 500_000);
       await expect(cluster.locator("raft-situation")).toBeVisible();
       const before = await boxOf(stage);
-      await call(cluster, ({ controller }) => controller.apply({ crash: { replica: 2 } }));
+      await call(cluster, ({ controller }) => controller.actions.apply({ crash: { replica: 2 } }));
       await laidOut(cluster);
       await expect(cluster.locator("raft-situation")).toBeHidden();
       expect(await boxOf(stage)).toEqual(before);

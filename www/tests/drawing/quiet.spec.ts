@@ -77,14 +77,14 @@ for (const [name, actions] of Object.entries(FAULTS)) {
       lab.goTo(1_000_000);
       COMMANDS.play.run(lab.controller);
       for (const action of actions) {
-        lab.controller.apply(action);
+        lab.controller.actions.apply(action);
       }
       screen.pass(70);
       const { now_us } = lab.view;
       expect(screen.pass(10).length).toBeLessThanOrEqual(320);
       expect(lab.view.now_us - now_us, "time keeps its speed").toBeGreaterThan(960_000);
 
-      lab.controller.apply({ time_out: { replica: 1 } }, "host");
+      lab.controller.actions.apply({ time_out: { replica: 1 } }, "host");
       expect(screen.pass(1).length, "news gets every frame").toBeGreaterThanOrEqual(hertz - 2);
     });
   }
@@ -95,7 +95,7 @@ test("while time waits for the reader, only input draws a settled picture again"
   const screen = new Screen(lab);
   lab.goTo(1_000_000);
   COMMANDS.play.run(controller);
-  controller.apply({ crash: { replica: 2 } });
+  controller.actions.apply({ crash: { replica: 2 } });
   screen.pass(1);
   expect(screen.pass(1)).toHaveLength(0);
   controller.redraw();

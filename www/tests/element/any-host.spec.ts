@@ -43,7 +43,7 @@ function logged(method: "error" | "warn", act: () => void): string[] {
 }
 
 test("a world that is held after its end says so, and can't be given back", ({ lab, guest }) => {
-  const heal = ({ controller }: Guest) => controller.apply({ heal_all: {} }, "host");
+  const heal = ({ controller }: Guest) => controller.actions.apply({ heal_all: {} }, "host");
   expect(errorOf(() => lab.simulation.free())).toBe(
     "TypeError: The element owns this simulation: remove the element from the page instead.",
   );
@@ -63,7 +63,7 @@ test("a host's code that runs amid a call can't pull the world away from it", as
     return 1;
   };
   const calls: [() => unknown, RegExp][] = [
-    [() => guest.controller.apply({ toJSON: leave } as never, "host"), /^NoWorldError/],
+    [() => guest.controller.actions.apply({ toJSON: leave } as never, "host"), /^NoWorldError/],
     [() => guest.simulation.tick({ valueOf: leave } as never), /^SimulationError/],
     [() => guest.simulation.apply({ toJSON: leave } as never), /^NoWorldError/],
     [() => guest.simulation.replica({ toString: leave } as never, 5), /^SimulationError/],
@@ -156,7 +156,7 @@ test("an answer resolves its request, whoever takes the notices", async ({ guest
   expect(await guest.outcomeOf(skipped)).toBe("written");
   const stepped = guest.put("c", "3");
   for (let steps = 0; steps < 400; steps += 1) {
-    controller.step();
+    controller.steps.forwards("event");
   }
   controller.goTo(simulation.events - 1);
   expect(await guest.outcomeOf(stepped)).toBe("written");
@@ -175,7 +175,7 @@ test("what was asked for out of the page is what begins in it", async ({ guest }
   controller.open({ replicas: 3, title: "second" }, undefined, "host");
   expect(await titleOnReturn()).toBe("second");
   // The interventions are not lost, though no frame has shown them.
-  controller.apply({ crash: { replica: 2 } }, "host");
+  controller.actions.apply({ crash: { replica: 2 } }, "host");
   const digest = guest.simulation.digest();
   guest.leave();
   expect(await titleOnReturn()).toBe("second");

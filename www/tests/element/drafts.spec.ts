@@ -33,7 +33,7 @@ class Author extends Driver {
 
   actAt(us: number, action: Action): void {
     this.controller.time.jumpTo(us);
-    this.controller.attemptQuietly(action);
+    this.controller.actions.attemptQuietly(action);
   }
 
   /** Writes into the last row whose key matches. */

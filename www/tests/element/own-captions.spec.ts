@@ -16,7 +16,7 @@ function record(learner: Learner, scenario: Partial<Scenario>, moves: [number, A
   expect(controller.open(JSON.stringify(scenario)), controller.state.failure).toBe(true);
   for (const [delayUs, action] of moves) {
     controller.time.jumpTo(learner.view.now_us + delayUs);
-    controller.attemptQuietly(action);
+    controller.actions.attemptQuietly(action);
   }
   return {
     captions: suggestedCaptions(controller.session.world()),

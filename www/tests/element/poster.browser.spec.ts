@@ -113,7 +113,7 @@ test("a poster on paper", async ({ page }) => {
     await goTo(cluster, 800_000);
     expect(await printed(page)).toEqual([expect.stringMatching(/at 0.800 s/)]);
 
-    await call(cluster, ({ controller }) => controller.apply({ restart: { replica: 2 } }));
+    await call(cluster, ({ controller }) => controller.actions.apply({ restart: { replica: 2 } }));
     await playToTheEnd();
     expect(await printed(page)).toEqual([expect.not.stringMatching(/at 0.400 s|Crashed/)]);
   });

@@ -97,7 +97,7 @@ test("two on a page share the fault, and both recover", ALONE, ({ lab: first }) 
 
   playIntoTrap(first);
   expect(first.controller.state.failure).toContain("The run was replayed");
-  second.controller.step();
+  second.controller.steps.forwards("event");
   expect(second.controller.state.failure).toContain("in another cluster of this page");
   // The cluster may recover before the step, and then takes it.
   expect([events, events + 1]).toContain(second.view.events);

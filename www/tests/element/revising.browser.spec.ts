@@ -60,7 +60,7 @@ test("random captioned runs go from the dialog to the code and back without a lo
         controller.open(JSON.stringify(scenario));
         for (const [delayUs, action] of moves) {
           controller.time.jumpTo((controller.run?.now.at_us ?? 0) + delayUs);
-          controller.attemptQuietly(action);
+          controller.actions.attemptQuietly(action);
         }
       },
       { scenario, moves },

@@ -227,7 +227,7 @@ test("presses reach the halt at a harm, also again after a step back", ({ lab })
   pressBack(lab);
   expect(lab.controller.state.harm).toBeUndefined();
   press(lab);
-  expect([lab.controller.state.harm, lab.controller.halted]).toEqual([harm, true]);
+  expect([lab.controller.state.harm, lab.controller.pace.halted]).toEqual([harm, true]);
 });
 
 test("presses reach the halt of a figure that a bug keeps from electing a leader", ({ lab }) => {
@@ -235,7 +235,7 @@ test("presses reach the halt of a figure that a bug keeps from electing a leader
   controller.set({ room: { line: "reserved", ends: true } });
   begin(lab, "pre-vote-resets-timer", 0);
   lab.open({ ...lab.simulation.scenario(), story: "" });
-  for (let left = 20; left > 0 && !controller.halted; left -= 1) {
+  for (let left = 20; left > 0 && !controller.pace.halted; left -= 1) {
     press(lab);
   }
   expect(controller.state.harm).toBeTruthy();
@@ -258,7 +258,7 @@ test("a press after the halt at a stale read closes its message, and wakes the n
 }) => {
   const { controller } = lab;
   lab.open("reads-too-early");
-  lab.playUntil(() => controller.halted);
+  lab.playUntil(() => controller.pace.halted);
   controller.pace.speed = FIRST_SPEED;
   controller.attempt({ crash: { replica: "leader" } });
   expect([press(lab).kind, controller.state.harm]).toEqual(["fault", undefined]);

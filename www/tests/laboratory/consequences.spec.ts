@@ -32,7 +32,7 @@ const kinds = (readings: Reading[]) => readings.map(({ fact }) => fact.kind).joi
 const totalMs = (readings: Reading[]) => readings.reduce((sum, { ms }) => sum + ms, 0);
 
 function after(lab: Laboratory, action: Action, until?: Reading["fact"]["kind"]): string {
-  lab.controller.apply(action);
+  lab.controller.actions.apply(action);
   return kinds(read(lab, until));
 }
 
@@ -79,7 +79,7 @@ test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" },
       shown.push(...stepsIn(read(lab, undefined, 1200, name)));
     }
     expect.soft(shown, name).toEqual(steps);
-    expect(controller.halted || !lab.view.violation, name).toBe(true);
+    expect(controller.pace.halted || !lab.view.violation, name).toBe(true);
   }
 });
 
@@ -118,7 +118,7 @@ test("after steps back, the account repeats from there and goes on", ({ lab }) =
 
 test("a rival's late vote does not displace the winner", ({ lab }) => {
   begin(lab);
-  lab.controller.apply(CRASH);
+  lab.controller.actions.apply(CRASH);
   expect(after(lab, { restart: { replica: 2 } })).toMatch(/campaign campaign .* elected no_op$/);
 });
 
@@ -156,7 +156,7 @@ test("a replica that restarts and times out at once is not still a candidate", (
 test("the account ends although no replica runs", ({ lab }) => {
   begin(lab);
   for (const { id } of lab.view.replicas) {
-    lab.controller.apply({ crash: { replica: id } });
+    lab.controller.actions.apply({ crash: { replica: id } });
   }
   expect(kinds(read(lab))).toBe("fault");
   expect(lab.controller.narrator.queue).toBeUndefined();
@@ -167,7 +167,7 @@ test("a split vote tells one of its many equal refusals", ({ lab }) => {
   lab.apply(CRASH);
   lab.apply({ restart: { replica: 2 } });
   for (const replica of [1, 2, 3, 4, 5]) {
-    lab.controller.apply({ time_out: { replica } });
+    lab.controller.actions.apply({ time_out: { replica } });
   }
   expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(1);
 });
@@ -175,14 +175,14 @@ test("a split vote tells one of its many equal refusals", ({ lab }) => {
 test("a leader that hears no follower keeps them from an election", ({ lab }) => {
   begin(lab);
   for (const from of [1, 3, 4, 5]) {
-    lab.controller.apply({ cut: { from, to: 2, both: false } });
+    lab.controller.actions.apply({ cut: { from, to: 2, both: false } });
   }
   expect(read(lab)).toMatchObject([{ fact: { availability: { kind: "unheard" } } }]);
   for (const [replica, kind] of [
     [5, "unheard"],
     [4, "stalemate"],
   ] as const) {
-    lab.controller.apply({ isolate: { replica } });
+    lab.controller.actions.apply({ isolate: { replica } });
     expect(read(lab, "fault")).toMatchObject([{ fact: { availability: { kind } } }]);
   }
 });
@@ -196,7 +196,7 @@ test("elections that only an outdated replica could win are given up", ({ lab })
   lab.apply(CRASH);
   lab.apply({ crash: { replica: 3 } });
   lab.apply({ cut: { from: 4, to: 5, both: true } });
-  lab.controller.apply({ restart: { replica: 1 } });
+  lab.controller.actions.apply({ restart: { replica: 1 } });
   expect(read(lab).at(-1)?.fact).toMatchObject({ availability: { kind: "futile" } });
   expect(lab.controller.narrator.queue).toBeUndefined();
 });
@@ -229,7 +229,7 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
 test("a split vote has its refusals, and then another election", ({ lab }) => {
   begin(lab);
   lab.apply(CRASH);
-  lab.controller.apply({ time_out: { replica: 1 } });
+  lab.controller.actions.apply({ time_out: { replica: 1 } });
   expect(after(lab, { time_out: { replica: 4 } }, "elected")).toBe(
     `campaign campaign refusal vote vote no_winner ${ELECTION}`,
   );
@@ -279,7 +279,7 @@ test("a restart that lets a standing candidate win shows its election", ({ lab }
 test("votes in flight still elect a candidate that has lost its majority", ({ lab }) => {
   begin(lab);
   after(lab, CRASH, "vote");
-  lab.controller.apply({ crash: { replica: 4 } });
+  lab.controller.actions.apply({ crash: { replica: 4 } });
   expect(after(lab, { crash: { replica: 5 } }, "powerless")).toBe("fault elected powerless");
 });
 
@@ -288,7 +288,7 @@ test("an old leader that outlives its successor is the one that catches up", ({ 
   lab.apply({ isolate: { replica: 2 } });
   lab.goTo(1_500_000);
   lab.apply({ crash: { replica: lab.view.leader ?? 0 } });
-  lab.controller.apply({ heal_all: {} });
+  lab.controller.actions.apply({ heal_all: {} });
   expect(read(lab, "caught_up").at(-1)?.fact).toMatchObject({ replicas: [2] });
 });
 
@@ -297,7 +297,7 @@ test("a removed replica's elections are no consequence of a fault", ({ lab }) =>
   lab.apply({ change_membership: { voters: [1, 2, 3, 5], learners: [] } });
   lab.goTo(2_000_000);
   expect(lab.view.replicas[3]?.role).toBe("candidate");
-  lab.controller.apply({ crash: { replica: 5 } });
+  lab.controller.actions.apply({ crash: { replica: 5 } });
   lab.controller.play();
   lab.playUntil(() => !lab.controller.narrator.queue);
   expect(lab.controller.state.told).toMatchObject([
@@ -308,7 +308,7 @@ test("a removed replica's elections are no consequence of a fault", ({ lab }) =>
 
 test("one cut link is not called harmless, because it deposes the leader", ({ lab }) => {
   begin(lab);
-  lab.controller.apply({ cut: { from: 2, to: 4 } });
+  lab.controller.actions.apply({ cut: { from: 2, to: 4 } });
   const readings = read(lab, "deposed");
   expect(readings[0]?.fact).toMatchObject({ availability: { kind: "loses", replicas: [4] } });
   expect(kinds(readings)).toMatch(/^fault campaign .*deposed$/);

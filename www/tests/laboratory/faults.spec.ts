@@ -18,7 +18,7 @@ test("a clock that jumps makes a follower lose patience", ({ lab }) => {
   const jumper = (leader % 5) + 1;
   // A heartbeat in flight would arrive before the next tick, and reset the replica's timer.
   while (lab.simulation.messages().length > 0) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   for (let jumps = 0; jumps < 3; jumps += 1) {
     lab.choose(jumper, "Jump by 10 ticks");

@@ -17,7 +17,7 @@ test("a second vote is named, and so is the only replica with the bug", ({ lab }
     network: { latency: { fixed: { us: 10_000 } } },
     actions: [1, 3].map((replica) => ({ at_us: 1000 * replica, do: { time_out: { replica } } })),
   });
-  lab.playUntil(() => lab.controller.halted);
+  lab.playUntil(() => lab.controller.pace.halted);
   const { failure } = lab.controller.state;
   expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3.");
   expect(failure).toContain("Planted flaw in R2");
@@ -36,7 +36,7 @@ test("a violation names the reader's own request, and a well-known property", ({
 
 test("what a broken rule leads to is told with the rule", ({ lab }) => {
   lab.open({ replicas: 3, seed: 1, flaw: "sends-before-write" });
-  lab.playUntil(() => lab.controller.halted);
+  lab.playUntil(() => lab.controller.pace.halted);
   const { failure } = lab.controller.state;
   expect(failure).toContain("in it was on its disk");
   expect(failure).toContain(`${textOf("sends-before-write")}. The simulation has stopped`);

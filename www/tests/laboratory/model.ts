@@ -71,7 +71,7 @@ export class Laboratory extends Driver {
   }
 
   apply(action: Action): void {
-    this.controller.apply(action);
+    this.controller.actions.apply(action);
     this.drawFrame();
   }
 
@@ -118,7 +118,7 @@ export class Laboratory extends Driver {
   tellLeader(): void {
     const { leader: replica, clients } = this.view;
     if (replica !== undefined && replica !== clients[0]?.believed_leader) {
-      this.controller.attemptQuietly({ mislead: { client: 1, replica } });
+      this.controller.actions.attemptQuietly({ mislead: { client: 1, replica } });
     }
   }
 

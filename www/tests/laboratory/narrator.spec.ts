@@ -172,7 +172,7 @@ test("“Skip” and a script end the waits, until the reader acts or plays the 
   for (const skip of [
     () => controller.narrator.on("skip"),
     () => controller.ask(PUT),
-    () => controller.apply({ crash: { replica: 4 } }, "host"),
+    () => controller.actions.apply({ crash: { replica: 4 } }, "host"),
     () => lab.simulation.apply({ crash: { replica: 4 } }),
   ]) {
     begin(lab);
@@ -252,7 +252,7 @@ test("only the first put and the first get are told in full, and each note comes
   expect(times).toEqual(["full", "full", 3, 3]);
   for (const replica of [4, 5]) {
     lab.apply({ crash: { replica } });
-    lab.controller.apply({ restart: { replica } });
+    lab.controller.actions.apply({ restart: { replica } });
     read(lab, "missed_nothing");
   }
   const told = lab.controller.state.told?.map(({ fact }) => fact.kind).join();
@@ -318,9 +318,9 @@ test("a change of members is explained, with the trouble that a removed replica 
 }) => {
   begin(lab);
   lab.controller.pace.speed = 1 / 2;
-  lab.controller.apply({ change_membership: { voters: [1, 2, 3, 5] } });
+  lab.controller.actions.apply({ change_membership: { voters: [1, 2, 3, 5] } });
   expect(kinds(read(lab))).toBe("configuration members removed");
-  lab.controller.apply({ change_membership: { voters: [1, 2, 3, 4, 5] } });
+  lab.controller.actions.apply({ change_membership: { voters: [1, 2, 3, 4, 5] } });
   expect(read(lab, "deposed").at(-1)?.fact).toMatchObject({ replica: 2, by: 4 });
 });
 
@@ -331,7 +331,7 @@ test("a lost message is named only if it delays the request", ({ lab }) => {
     read(lab, "replies");
     secondsUntil(lab, () => lab.controller.narrator.queue?.followedMessages.length === 4);
     for (const { id } of lab.controller.narrator.queue?.followedMessages.slice(0, count) ?? []) {
-      lab.controller.apply({ drop: { message: id } });
+      lab.controller.actions.apply({ drop: { message: id } });
     }
     return kinds(read(lab, "answer"));
   });

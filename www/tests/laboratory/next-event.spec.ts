@@ -33,7 +33,7 @@ for (const obstacle of OBSTACLES) {
       const text = nextEventText(world);
       const isDelivery = world.nextDue(Infinity) === Due.Delivery;
       const due = isDelivery && findMessage(world.messages(), world.dueSubject() ?? 0);
-      lab.controller.step();
+      lab.controller.steps.forwards("event");
       if (!due) {
         continue;
       }

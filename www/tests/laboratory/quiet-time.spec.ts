@@ -72,7 +72,8 @@ test("a hurry is never slower than the chosen speed", ({ lab }) => {
 });
 
 const UNHURRIED: Record<string, (lab: Laboratory) => unknown> = {
-  "a script's action": ({ controller }) => controller.apply({ crash: { replica: 1 } }, "host"),
+  "a script's action": ({ controller }) =>
+    controller.actions.apply({ crash: { replica: 1 } }, "host"),
   "the switch off": ({ controller }) =>
     Object.assign(controller.platform, { wantsTours: () => false }),
   "a host's speed": ({ controller }) => Object.assign(controller, { speed: FIRST_SPEED }),
@@ -225,7 +226,7 @@ test("a figure whose request is stuck ends, unless a script awaits the answer", 
     wait(lab, 90, () => !controller.playing);
     return Boolean(controller.state.hasEnded);
   };
-  expect(ends(() => controller.apply({ request: { operation: PUT } }, "host"))).toBe(true);
+  expect(ends(() => controller.actions.apply({ request: { operation: PUT } }, "host"))).toBe(true);
   expect(ends(() => controller.ask(PUT, undefined, "host"))).toBe(false);
 });
 

@@ -25,7 +25,7 @@ test("a step under a hint goes on to the next caption", ({ lab }) => {
   lab.open("failover");
   const steps = [false, true, true].map((isHinted) => {
     if (isHinted) {
-      controller.showHint("Press a key.");
+      controller.status.showHint("Press a key.");
     }
     controller.steps.next();
     for (let frame = 0; frame < FRAMES_MAX && controller.playing; frame += 1) {
@@ -44,12 +44,12 @@ test("a hint does not bring back a status that has ended under it", ({ lab }) =>
     // From 1×, there is no narrator that clears the line.
     controller.pace.speed = 1;
     controller.steps.next();
-    controller.showHint("Press a key.");
+    controller.status.showHint("Press a key.");
     if (plays) {
       lab.playUntil(() => lab.view.now_us > 1_500_000);
       controller.pause();
     }
-    controller.endHint();
+    controller.status.endHint();
     return controller.state.statusLine?.kind;
   });
   expect(kinds).toEqual(["step_forwards", undefined]);

@@ -25,7 +25,7 @@ function begin(lab: Laboratory, source: WorldSource = "first-election", us = 500
 }
 
 function after(lab: Laboratory, action: Action, until?: Fact["kind"]): Reading[] {
-  lab.controller.apply(action);
+  lab.controller.actions.apply(action);
   return read(lab, until);
 }
 
@@ -229,7 +229,7 @@ test("a candidate that sends but cannot hear is said to keep the others from an 
     lab.controller.pace.speed = 1 / 2;
     const others = [1, 2, 3].filter((id) => id !== lab.view.leader);
     for (const from of [lab.view.leader ?? 0, others[0] ?? 0]) {
-      lab.controller.apply({ cut: { from, to: others[1] ?? 0, both } });
+      lab.controller.actions.apply({ cut: { from, to: others[1] ?? 0, both } });
     }
     return kinds(read(lab));
   });

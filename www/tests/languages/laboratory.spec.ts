@@ -95,7 +95,7 @@ test("links, files, digests and events are the same in every language", async ({
     lab.open("votes-twice");
     controller.attempt({ restart: { replica: 1 } });
     const refusal = controller.state.status;
-    lab.playUntil(() => controller.halted);
+    lab.playUntil(() => controller.pace.halted);
     const saved = [events, lab.digest, controller.sharing.address(), lab.simulation.tree()];
     return {
       shown: `${refusal}\n${controller.state.failure}`,

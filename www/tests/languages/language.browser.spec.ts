@@ -183,7 +183,7 @@ test("the laboratory can be translated", async ({ page }) => {
   }
   await call(cluster, async ({ controller }) => {
     controller.time.jumpTo(100_000);
-    controller.apply({ crash: { replica: 3 } });
+    controller.actions.apply({ crash: { replica: 3 } });
     await controller.time.compare(0, 1);
   });
   await check(cluster.locator("raft-compare table"));

@@ -41,7 +41,7 @@ test(
     learner.controller.open(JSON.stringify(SHEET));
     learner.guide.next();
     // The guide does not see what the host does, but grading does.
-    learner.controller.apply({ isolate: { replica: 5 } }, "host");
+    learner.controller.actions.apply({ isolate: { replica: 5 } }, "host");
     learner.play(...CRASHES);
     expect(learner.feedback).toMatch(/Grading would not accept .* is not allowed/);
     expect(learner.feedback).not.toContain("Your code to hand in");

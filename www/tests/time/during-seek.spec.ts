@@ -84,7 +84,7 @@ const PRESSES: Record<string, (lab: Laboratory) => unknown> = {
   ),
   put: (lab) => lab.submit(PUT),
   "a script's put": (lab) => void lab.controller.ask(PUT, undefined, "host").catch(() => undefined),
-  "a script's apply": (lab) => lab.controller.apply(CRASH, "host"),
+  "a script's apply": (lab) => lab.controller.actions.apply(CRASH, "host"),
   "a script's attempt": (lab) => lab.controller.attempt(CRASH, "host"),
   "the simulation's apply": (lab) => lab.simulation.apply(CRASH),
   putHere: (lab) => lab.controller.requests.putHere(1),

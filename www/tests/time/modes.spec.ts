@@ -94,7 +94,7 @@ for (const [mode, enter] of Object.entries(MODES)) {
       }
       const { kind } = pace.mode;
       expect(controller.state.playing).toBe(["playing", "step", "stretch"].includes(kind));
-      expect(controller.halted).toBe(["halted", "ended"].includes(kind));
+      expect(controller.pace.halted).toBe(["halted", "ended"].includes(kind));
       if (kind === "step") {
         drawUntil(lab, () => !controller.playing);
         expect(pace.mode.kind).toBe("stepped");

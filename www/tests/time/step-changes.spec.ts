@@ -53,9 +53,9 @@ test("in random runs, each step and each action by hand tells what has really ha
     const { scenario, moves, draw } = randomRun(seed * 1000);
     const disk = { write_latency: { fixed: { us: draw(2) * 3000 } } };
     lab.open({ ...scenario, disk, snapshots: { every_entries: 2 + draw(6) } }, 140_000);
-    const one = () => takeStep(lab, () => controller.step());
+    const one = () => takeStep(lab, () => controller.steps.forwards("event"));
     const visible = () => takeStep(lab, () => controller.steps.forwards("visible"));
-    const overTicks = () => takeStep(lab, () => controller.stepOverTicks(), true);
+    const overTicks = () => takeStep(lab, () => controller.steps.forwards("no_tick"), true);
     const steps: Step[] = [];
     for (const [, action] of moves) {
       for (let count = 0; count < 50; count += 1) {
@@ -64,7 +64,7 @@ test("in random runs, each step and each action by hand tells what has really ha
         const step = running.length > 1 ? [one, visible, overTicks][draw(3)] : one;
         steps.push(...[draw(8) === 0 ? actByHand(lab, draw) : step?.()].flatMap((it) => it ?? []));
       }
-      controller.attemptQuietly(action);
+      controller.actions.attemptQuietly(action);
     }
     const happenings = happeningsOf(lab.simulation);
     const wrong = steps.flatMap((step) =>
@@ -92,7 +92,7 @@ test("a step over ticks gives a timeout as the cause of the new term, before its
   lab,
 }) => {
   lab.open("first-election");
-  lab.controller.stepOverTicks();
+  lab.controller.steps.forwards("no_tick");
   const timeout = say(decisions.election_start_in_full, { term: 1 });
   expect(lab.controller.state.status).toContain(
     `R2: ${timeout} currentTerm 0 → 1, votedFor none → R2. R2's disk`,
@@ -133,7 +133,7 @@ test("“Deliver now” gives the decision and marks the changes, and so does a 
   expect(changedIn(lab)).toContain("currentTerm 2 → 3");
   lab.controller.steps.back();
   lab.awaitSeek();
-  lab.controller.step();
+  lab.controller.steps.forwards("event");
   expect(lab.controller.state.status).toBe(text);
 });
 
@@ -200,7 +200,7 @@ for (const rules of [[], [{ name: "accepts-older-term", replica: 2 }]]) {
     const actions = [{ at_us: 1_000, do: { time_out: { replica: 1 } } }];
     lab.open({ replicas: 3, seed: 1, actions, rules }, 100_000);
     while (!readMessages(lab.simulation.messages(), 9).some(({ kind }) => kind === "heartbeat")) {
-      lab.controller.step();
+      lab.controller.steps.forwards("event");
     }
     const [old, other] = [messageTo(lab, 2, "heartbeat"), messageTo(lab, 3, "heartbeat")];
     const question = { message: { message: "id" in old ? old.id : 0 } };
@@ -233,7 +233,7 @@ test("an old message that a changed rule lets through is still rejected for its 
   lab.open({ replicas: 3, seed: 1, actions, rules: ["accepts-older-term"] }, 150_000);
   const probe = () => readMessages(lab.simulation.messages(), Infinity).find(({ to }) => to === 2);
   for (let count = 0; count < 1000 && !probe(); count += 1) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   const id = probe()?.id ?? 0;
   for (let term = 1; term <= 3; term += 1) {
@@ -260,7 +260,7 @@ test("an old leader's snapshot is rejected, even where a changed rule accepts ol
   const snapshot = () =>
     readMessages(lab.simulation.messages(), Infinity).find((it) => it.kind === "install_snapshot");
   for (let count = 0; count < 1000 && !snapshot(); count += 1) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   const id = snapshot()?.id ?? 0;
   // R2 has not heard of term 1, so it takes two timeouts to pass it.
@@ -274,7 +274,7 @@ test("an old leader's snapshot is rejected, even where a changed rule accepts ol
 function textsUntil(lab: Laboratory, us: number): string[] {
   const texts = [];
   while (lab.simulation.nowUs < us) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
     texts.push(lab.controller.state.status);
   }
   return texts.filter((text) => /→|§/.test(text));
@@ -304,7 +304,7 @@ test("a step gives the reason for a refused vote, also in Chinese, and “Step b
       lab.simulation.replica(1, 0).decisions.findLast((it) => "vote" in it.decision)?.decision;
     const before = JSON.stringify(last());
     while (JSON.stringify(last()) === before) {
-      lab.controller.step();
+      lab.controller.steps.forwards("event");
     }
     const decision = last();
     expect(decision).toMatchObject({ vote: { decision: { log_out_of_date: {} } } });

@@ -31,7 +31,7 @@ test("going on from the past follows what was done there", ({ lab }) => {
   lab.controller.goTo(view.events - 20);
   expect(lab.label(2)).toMatch(/^R2, (?!crashed)/);
   for (let step = 0; step < 20; step += 1) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   expect([lab.view.events, lab.digest]).toEqual([view.events, digest]);
   expect(lab.simulation.branches().branches).toHaveLength(1);

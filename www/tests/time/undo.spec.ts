@@ -139,7 +139,7 @@ test("an undo replays about as many events as a step back, and keeps the side pa
   controller.selection.askWhyNow();
   lab.submit({ put: { key: "x", value: "1" } });
   const stepBack = eventsReplayedBy(() => controller.steps.back());
-  controller.step();
+  controller.steps.forwards("event");
   const undo = eventsReplayedBy(() => controller.undo());
   expect(lab.simulation.recording().interventions).toEqual([]);
   expect(lab.view.events).toBeGreaterThan(20 * stepBack);

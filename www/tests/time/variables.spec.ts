@@ -18,7 +18,7 @@ function listOf(lab: Laboratory, id: number) {
 function stepToCommit(lab: Laboratory): void {
   lab.open("log-repair", 565_000);
   while (lab.view.replicas[0]?.commit_index === 3) {
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   lab.drawFrame();
 }
@@ -31,7 +31,7 @@ test("all values that a step has changed are marked with their old ones, until t
   expect(textIn(listOf(lab, 1))).toContain(words.next_index_shortcuts);
   expect(textsIn(listOf(lab, 2), "mark")).toEqual([]);
   expect(textIn(listOf(lab, 2))).not.toContain("nextIndex");
-  lab.controller.step();
+  lab.controller.steps.forwards("event");
   expect(textsIn(listOf(lab, 1), "mark")).toEqual([]);
 });
 
@@ -40,7 +40,7 @@ test("playing, a step back and an action clear the marks", ({ lab }) => {
   for (const clear of [
     () => controller.play(),
     () => controller.steps.back(),
-    () => controller.apply({ time_out: { replica: 2 } }),
+    () => controller.actions.apply({ time_out: { replica: 2 } }),
   ]) {
     stepToCommit(lab);
     clear();
@@ -71,7 +71,7 @@ test("a large cluster lists only those of a leader's followers whose values have
   const followersAfterAnAnswer = (replicas: number) => {
     lab.open({ replicas, seed: 1, actions: [{ at_us: 1_000, do: { time_out: { replica: 1 } } }] });
     while (!lab.simulation.replica(1, 0).followers.some(({ match_index }) => match_index > 0)) {
-      lab.controller.stepOverTicks();
+      lab.controller.steps.forwards("no_tick");
     }
     lab.drawFrame();
     const all = menuVariables({ kind: "replica", id: 1 }, lab.controller.state);

@@ -38,7 +38,7 @@ test("a rejection comes first until the follower's log changes", ({ lab }) => {
   const { term, log } = lab.simulation.replica(2, 0).view;
   while (lab.view.replicas[1]?.log.last_index === log.last_index) {
     expect(refusalShown(lab, 2)).toBe(rejection);
-    lab.controller.step();
+    lab.controller.steps.forwards("event");
   }
   expect(lab.view.replicas[1]?.term).toBe(term);
   expect(refusalShown(lab, 2)).toBeUndefined();

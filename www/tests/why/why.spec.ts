@@ -57,7 +57,7 @@ test("a commit's reason is the whole rule, and is not claimed if a flaw broke th
 test("a step says what comes, whoever acts", ({ lab }) => {
   lab.open("leader-crash", 995_000);
   const said = Array.from({ length: 25 }, () => {
-    lab.controller.stepOverTicks();
+    lab.controller.steps.forwards("no_tick");
     return lab.controller.state.status;
   });
   expect(said.filter((text) => /acts\.$/.test(text))).toEqual([]);

@@ -17,8 +17,7 @@ import { COMMANDS, RESTART_FIGURE } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
 import type { NarratorRoom } from "../../model/narrator/room.js";
 import { isInstrument, type StageMode } from "../../model/state/state.js";
-import type { StageParts } from "../../picture/paint/look.js";
-import { subjectParts } from "../../picture/paint/look.js";
+import { type StageParts, subjectParts } from "../../picture/paint/look.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
 
 interface Options {

@@ -200,7 +200,9 @@ export class ClusterView implements ReactiveController {
   #resolve(opening: Opening, seed: number | undefined, signal: AbortSignal): ReturnType<Resolver> {
     const host = this.#host;
     const lacksGuide = this.#isGuided && !GUIDE.value;
-    if (this.controller.run || !(lacksGuide || host.isUpdatePending)) {
+    // After a refusal, only `open` gets here, and its caller needs the answer at once.
+    const { run, state } = this.controller;
+    if (run || state.refusal !== undefined || !(lacksGuide || host.isUpdatePending)) {
       return this.#resolveTest(opening, seed, signal);
     }
     return Promise.resolve(lacksGuide && this.#downloads.get(GUIDE))

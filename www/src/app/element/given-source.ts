@@ -72,8 +72,8 @@ export class GivenSource {
     }
     this.#replace(property);
     if (property === "src") {
-      this.isGuided = false;
-      this.#fetch(String(value), resolveFile);
+      this.#controller.wanted.fetch({ source: String(value) }, this.#resolveFile);
+      this.#host.requestUpdate();
     } else if (property === "link") {
       this.#setLink(String(value));
     } else {
@@ -97,7 +97,8 @@ export class GivenSource {
       this.#openPage(page);
     } else if (resolver) {
       controller.set({ coursePage: undefined });
-      this.#fetch(text, resolver);
+      controller.wanted.fetch({ source: text }, resolver);
+      this.#host.requestUpdate();
     } else {
       controller.source = given === undefined ? given : this.#convert(given);
     }
@@ -110,11 +111,15 @@ export class GivenSource {
     this.note({ link: fragment });
   }
 
-  #fetch(source: string, resolver: Resolver): void {
-    this.#controller.poster.renew();
-    this.#controller.wanted.fetch({ source }, resolver);
-    this.#host.requestUpdate();
-  }
+  /** The old run keeps its arrangement and its poster until the file has arrived. */
+  readonly #resolveFile: Resolver = async (opening, seed, signal) => {
+    const resolved = await resolveFile(opening, seed, signal);
+    if ("source" in resolved && !signal.aborted) {
+      this.isGuided = false;
+      this.#controller.poster.renew();
+    }
+    return resolved;
+  };
 
   /** Opens a page of the lessons. It covers the cluster, so a run that has begun stays. */
   #openPage(page: CoursePage): void {

@@ -220,7 +220,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   set playing(playing: boolean) {
     this.#setPlaying(playing);
     if (playing) {
-      this.#call(({ controller }) => controller.noteCall());
+      this.#call(({ controller }) => controller.actions.noteCall());
     }
   }
 
@@ -295,12 +295,12 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Pauses, and runs the next event of any kind. */
   step(): void {
-    this.#move(({ controller }) => controller.step());
+    this.#move(({ controller }) => controller.steps.forwards("event"));
   }
 
   /** Pauses, and runs up to and including the next event that is not a clock tick. */
   stepOverTicks(): void {
-    this.#move(({ controller }) => controller.stepOverTicks());
+    this.#move(({ controller }) => controller.steps.forwards("no_tick"));
   }
 
   /**
@@ -368,7 +368,7 @@ export class RaftCluster extends anyDocument(LitElement) {
    * begun, applies the action once it has, and reports a refusal with `raft-error` instead of throwing.
    */
   apply(action: Action): void {
-    this.#call(({ controller }) => controller.apply(action, "host"));
+    this.#call(({ controller }) => controller.actions.apply(action, "host"));
   }
 
   /**
@@ -511,7 +511,7 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Steps or seeks in the run that was last asked for. */
   #move(move: (view: ClusterView) => void): void {
-    this.#call((view) => view.controller.moveForHost(() => move(view)));
+    this.#call((view) => view.controller.actions.moveForHost(() => move(view)));
   }
 
   /** Makes a call at once if the view is there, and otherwise when it arrives. */

@@ -85,7 +85,7 @@ export class Visibility implements ReactiveController {
     const isOnScreen = isShown || (this.#isInWindow && this.#isCalled);
     const inSight = isOnScreen && this.#mayBeSeen;
     if (controller.state.offScreen === isOnScreen) {
-      controller.setOffScreen(!isOnScreen);
+      controller.set({ offScreen: !isOnScreen });
     }
     // Each report costs a frame.
     if (controller.session.inSight !== inSight) {

@@ -67,11 +67,11 @@ export class StageInput {
     // menu.
     if (subject && !this.#host.plain && !this.#keysHintShown && this.isFocusVisible) {
       this.#keysHintShown = true;
-      this.#host.controller.showHint(words.stage_keys);
+      this.#host.controller.status.showHint(words.stage_keys);
     }
   };
 
-  readonly focusLeft = () => this.#host.controller.endHint();
+  readonly focusLeft = () => this.#host.controller.status.endHint();
 
   readonly point = (event: PointerEvent) => {
     if (this.#press.hasLeft(event)) {

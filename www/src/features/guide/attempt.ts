@@ -203,7 +203,7 @@ export class Attempt {
   /** Reads a key for the learner. A second read would still be waiting when the first earns the verdict. */
   #read(key: string): void {
     if (!this.#playback.run?.look((world) => world.view().clients[PERSON - 1]?.current)) {
-      this.#controller.attemptQuietly({ request: { operation: { get: { key } } } });
+      this.#controller.actions.attemptQuietly({ request: { operation: { get: { key } } } });
     }
   }
 
@@ -258,7 +258,7 @@ export class Attempt {
       const shownMoves = task.solution.slice(0, task.solution.length - toShow);
       for (const { at_us, do: action } of shownMoves.filter(({ at_us }) => at_us <= nowUs)) {
         this.#runTo(at_us);
-        this.#controller.attemptQuietly(action);
+        this.#controller.actions.attemptQuietly(action);
       }
       this.#toShow = task.solution.slice(shownMoves.length);
     }
@@ -298,7 +298,7 @@ export class Attempt {
     this.moves = moves;
     for (const { at_us, do: action } of moves) {
       this.#runTo(at_us);
-      this.#controller.attemptQuietly(action);
+      this.#controller.actions.attemptQuietly(action);
       if (task.reads !== undefined) {
         this.#read(task.reads);
       }
@@ -508,7 +508,7 @@ export class Attempt {
       this.#change({ phase: "waiting", solved: !wrong, notYet: wrong?.why });
     } else if (next && !this.#playback.isWaiting) {
       this.#toShow = rest;
-      this.#controller.attemptQuietly(next.do);
+      this.#controller.actions.attemptQuietly(next.do);
       this.#change({ did: () => moveText(next.do, task, state) });
       this.#playback.later(() => this.#showOn(task));
     }
@@ -571,7 +571,7 @@ export class Attempt {
       );
     } else if (rest) {
       this.#pause(task, rest);
-    } else if (state.phase === "trying" && (this.#controller.halted || this.#isByHand)) {
+    } else if (state.phase === "trying" && (this.#controller.pace.halted || this.#isByHand)) {
       // A harm that is not the goal, such as a stale read, has paused the run. The learner must be able to go on.
       this.#pause(task, { us: nowUs, miss: -1 });
     }

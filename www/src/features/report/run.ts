@@ -27,7 +27,6 @@ export type Unanswered = Item<Run["unanswered"]>;
 export type Line = Item<Run["lines"]>;
 export type State = Item<Run["states"]>;
 export type ImpliedState = Item<Run["implied_logs"]>;
-export type Tried = Item<Run["campaign"]>;
 export type Finding = Item<Run["findings"]>;
 export type Cost = Item<Run["costs"]>;
 export type TestResult = NonNullable<Run["test"]>;

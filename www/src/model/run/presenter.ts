@@ -25,8 +25,7 @@ import type { RunningWorld, When } from "../world/running-world.js";
 import type { FrameSink } from "./frame-loop.js";
 import type { Basics } from "./live.js";
 import type { Pace } from "./pace.js";
-import type { Display } from "./shown.js";
-import { JOURNAL_MAX } from "./shown.js";
+import { type Display, JOURNAL_MAX } from "./shown.js";
 
 /** The interval between panel updates while the world runs. The stage is updated in every frame. */
 const PANELS_MS = 125;

@@ -34,10 +34,10 @@ type Needs = Basics & { readonly display: Display; readonly pace: Pace; readonly
 
 export class Session implements Resident {
   inSight = false;
+  /** True if the element is in the page. */
+  attached = false;
   readonly #uses: Needs;
   readonly #wanted: () => WantedRun;
-  /** True if the element is in the page. */
-  #attached = false;
   /** True if the element has become visible or received a call since it was attached. */
   #awake = false;
   #checkpoint: Checkpoint | undefined;
@@ -60,10 +60,6 @@ export class Session implements Resident {
   /** The checkpoint of the world that was freed when the session went to sleep. */
   get checkpoint(): Checkpoint | undefined {
     return this.#checkpoint;
-  }
-
-  get attached(): boolean {
-    return this.#attached;
   }
 
   get awaited(): boolean {
@@ -120,14 +116,14 @@ export class Session implements Resident {
    * receives a call.
    */
   attach(): void {
-    this.#attached = true;
+    this.attached = true;
     this.#absent = undefined;
     this.#wanted().resume();
   }
 
   /** Frees the world's memory after the element has left the page. */
   detach(): void {
-    this.#attached = false;
+    this.attached = false;
     this.#wanted().interrupt();
     leave(this);
     this.#sleep();
@@ -156,7 +152,7 @@ export class Session implements Resident {
 
   /** Loads the core, and then resumes the previous world or starts a new one. */
   async wake(): Promise<void> {
-    if (this.#awake || !this.#attached) {
+    if (this.#awake || !this.attached) {
       return;
     }
     this.#awake = true;
@@ -214,16 +210,9 @@ export class Session implements Resident {
     }
   }
 
-  /**
-   * Restores the world from the checkpoint. Returns false if there is no checkpoint or its replay
-   * fails.
-   */
-  resume(): boolean {
+  /** Restores the world from its checkpoint. Returns false if the replay fails. */
+  resume({ recording, events }: Checkpoint): boolean {
     const { store, live, status } = this.#uses;
-    if (!this.#checkpoint) {
-      return false;
-    }
-    const { recording, events } = this.#checkpoint;
     this.#checkpoint = undefined;
     const fail = (message: () => string) => store.fail({ message, code: "core", recording });
     try {

@@ -206,7 +206,7 @@ export class WantedRun {
       this.#release(() => true);
     } else if (!session.checkpoint) {
       this.request({ source: store.state.source }, this.seed);
-    } else if (!session.resume()) {
+    } else if (!session.resume(session.checkpoint)) {
       // The failure has listeners, which may remove the element or open another world.
       this.#advanceSoon();
     }
@@ -292,9 +292,17 @@ export class WantedRun {
     known?: Resolved,
   ): boolean {
     const { store, host } = this.#uses;
+    // If this throws later, the request stays pending, and the script's calls wait for ever.
+    needRoom();
+    // The reader's own choice does not cancel a source that the host has given.
+    const keepsFetching = request.by === "person" && this.isFetching;
     const work = new AbortController();
     const resolved = known ?? host.resolve(request.opening, seed, work.signal);
     if (resolved instanceof Promise) {
+      if (keepsFetching) {
+        work.abort();
+        return true;
+      }
       this.#want({ ...request, kind: "resolving", work }, seed);
       this.#after(resolved, work.signal, (resolved) => {
         this.#want({ ...request, kind: "ready", resolved }, seed);
@@ -303,8 +311,7 @@ export class WantedRun {
       return true;
     }
     const before = { ...store.state, seed: this.seed };
-    // The reader's own choice does not cancel a source that the host has given.
-    if (request.by !== "person" || !this.isFetching) {
+    if (!keepsFetching) {
       this.#want({ ...request, kind: "ready", resolved }, seed);
     }
     if (!isFirst) {
@@ -348,7 +355,6 @@ export class WantedRun {
     giveUp: (failure: WordedFailure) => void,
   ): boolean {
     const { store, live, session } = this.#uses;
-    needRoom();
     if ("refusal" in opening) {
       giveUp(opening.refusal);
       store.fail(opening.refusal);

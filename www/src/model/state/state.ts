@@ -18,8 +18,7 @@ import type { RunningWorld, WorldSource } from "../world/running-world.js";
 import type { Opening } from "./opening.js";
 import type { SharedRun } from "./shared-run.js";
 import type { Status } from "./status.js";
-import type { TimeState } from "./time-state.js";
-import { NO_TIME } from "./time-state.js";
+import { NO_TIME, type TimeState } from "./time-state.js";
 
 /** The scenario that runs by default. */
 export const FIRST_SCENARIO = "first-election";

@@ -18,8 +18,11 @@ export class LiveCluster {
 
   /** `names` are the story's names for the replicas, and `leave` returns to the story. */
   render(step: number, names: readonly string[], leave: () => void) {
-    const name = ({ target }: Event) =>
-      (target as { controller?: Controller }).controller?.showAliases(names);
+    const name = ({ target }: Event) => {
+      const { controller } = target as { controller?: Controller };
+      controller?.set({ aliases: names });
+      controller?.refreshTheme();
+    };
     const learn = (event: Event) => {
       event.stopPropagation();
       this.#tryExercise(true);

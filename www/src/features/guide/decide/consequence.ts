@@ -53,11 +53,11 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
     for (const action of wasBroken
       ? [deliver]
       : [{ break_rule: { flaw } }, deliver, { mend_rule: { flaw } }]) {
-      controller.attemptQuietly(action);
+      controller.actions.attemptQuietly(action);
     }
     return harmAhead(controller);
   }
-  controller.attemptQuietly({ drop: { message: id } });
+  controller.actions.attemptQuietly({ drop: { message: id } });
   let vote: (() => string) | undefined;
   const endUs = firstTime(controller, (world) => {
     const hasEnded = isDone(world);
