@@ -93,7 +93,8 @@ export class Controller extends Store {
       () => this.wanted,
     );
     const wanted = new WantedRun({ store, live, host, calls, session }, this.#tried.bind(this));
-    const actions = new Actions({ store, live, guide, status, session, wanted });
+    const watchPress = () => this.steps.watchPress();
+    const actions = new Actions({ store, live, guide, status, session, wanted }, watchPress);
     const time = new TimeTravel({ store, live, pace, actions });
     const narrator = new Narrator({ store, live, status, display, pace, actions, time });
     const poster = new Poster({ store, host, live, display, time });

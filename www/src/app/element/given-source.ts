@@ -72,8 +72,7 @@ export class GivenSource {
     }
     this.#replace(property);
     if (property === "src") {
-      this.#controller.wanted.fetch({ source: String(value) }, this.#resolveFile);
-      this.#host.requestUpdate();
+      this.#fetch(String(value), resolveFile, false);
     } else if (property === "link") {
       this.#setLink(String(value));
     } else {
@@ -96,9 +95,7 @@ export class GivenSource {
     if (page) {
       this.#openPage(page);
     } else if (resolver) {
-      controller.set({ coursePage: undefined });
-      controller.wanted.fetch({ source: text }, resolver);
-      this.#host.requestUpdate();
+      this.#fetch(text, resolver, true);
     } else {
       controller.source = given === undefined ? given : this.#convert(given);
     }
@@ -111,15 +108,19 @@ export class GivenSource {
     this.note({ link: fragment });
   }
 
-  /** The old run keeps its arrangement and its poster until the file has arrived. */
-  readonly #resolveFile: Resolver = async (opening, seed, signal) => {
-    const resolved = await resolveFile(opening, seed, signal);
-    if ("source" in resolved && !signal.aborted) {
-      this.isGuided = false;
-      this.#controller.poster.renew();
-    }
-    return resolved;
-  };
+  /** The old run keeps its poster and its page until the source has arrived. */
+  #fetch(source: string, resolver: Resolver, isGuided: boolean): void {
+    this.#controller.wanted.fetch({ source }, async (opening, seed, signal) => {
+      const resolved = await resolver(opening, seed, signal);
+      if ("source" in resolved && !signal.aborted) {
+        this.isGuided = isGuided;
+        this.#controller.poster.renew();
+        this.#controller.set({ coursePage: undefined });
+      }
+      return resolved;
+    });
+    this.#host.requestUpdate();
+  }
 
   /** Opens a page of the lessons. It covers the cluster, so a run that has begun stays. */
   #openPage(page: CoursePage): void {

@@ -31,7 +31,7 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
   const { parts, describe = framePicture, title = run.scenario.title } = options;
   // The last frame may be out of date, because an element draws nothing while it is out of view.
   const frame = frameAfterJump(run);
-  const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
+  const paused = { state: { ...state, playing: false, selected: [] } };
   const { scene, look } = describe(paused, run, frame, { parts, reducedMotion: false });
   const caption = say(words.picture_of, {
     title: translated(title) || words.a_cluster,

@@ -13,7 +13,8 @@ import type { SceneFilter } from "./options.js";
 import { regionsOf } from "./regions.js";
 import { entryReader, sceneOf } from "./simulated.js";
 
-interface Playback extends Pick<Controller, "state" | "tempo"> {
+interface Playback extends Pick<Controller, "state"> {
+  readonly pace?: Pick<Controller["pace"], "tempo">;
   readonly narrator?: Pick<Controller["narrator"], "isFast">;
 }
 
@@ -37,12 +38,13 @@ export type DescribeFrame = (
 ) => { scene: Scene; look: Look };
 
 export function framePicture(
-  { state, tempo, narrator }: Playback,
+  { state, pace, narrator }: Playback,
   run: RunningWorld,
   frame: Frame,
   { parts, reducedMotion }: Setting,
   { harm, filter, regionNames }: Contents = { harm: harmAt(run, frame.view) },
 ): { scene: Scene; look: Look } {
+  const tempo = pace?.tempo ?? state.speed;
   const { view } = frame;
   const { inspected, playing, selected, aliases } = state;
   const captionNumber = state.line?.captionNumber;

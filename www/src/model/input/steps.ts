@@ -32,8 +32,7 @@ export class Steps {
 
   constructor(uses: Needs) {
     this.#uses = uses;
-    const { store, actions } = uses;
-    actions.watchPress = () => this.#watchPress();
+    const { store } = uses;
     const forget = () => store.state.beforeStep && store.set({ beforeStep: undefined });
     store.observe({
       moved: forget,
@@ -108,7 +107,7 @@ export class Steps {
   }
 
   /** Returns a function that tells the coming press as a step, if the run is paused and its steps move by events. */
-  #watchPress(): (() => void) | undefined {
+  watchPress(): (() => void) | undefined {
     const { store, live, status, actions, narrator } = this.#uses;
     const isTold = () =>
       narrator.tellsMoves ||

@@ -24,13 +24,14 @@ type Needs = Basics & {
 };
 
 export class Actions {
-  /** Called before each press. The function that it returns is called afterwards. `Steps` supplies it. */
-  watchPress: () => (() => void) | undefined = () => undefined;
+  /** Called before each press. The function that it returns is called afterwards. */
+  readonly #watchPress: () => (() => void) | undefined;
   readonly #uses: Needs;
   /** The press that is under way, with the number of events after its latest action. */
   #press: { events?: number } | undefined;
 
-  constructor(uses: Needs) {
+  constructor(uses: Needs, watchPress: () => (() => void) | undefined) {
+    this.#watchPress = watchPress;
     this.#uses = uses;
   }
 
@@ -46,7 +47,7 @@ export class Actions {
     if (!this.finishSeek()) {
       return undefined;
     }
-    const afterPress = this.watchPress();
+    const afterPress = this.#watchPress();
     const result = this.#within({}, act);
     afterPress?.();
     return result;

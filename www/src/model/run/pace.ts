@@ -68,6 +68,8 @@ export class Pace {
   isStill: boolean;
   /** True while the run stands at a harm, and its halt waits for a flow's text. */
   isHalting = false;
+  /** The ratio of virtual time to wall time during a stretch. */
+  tempo: number | undefined;
   readonly quiet = new Quiet();
   readonly #uses: Needs;
   readonly #flows = new Set<Flow>();
@@ -102,6 +104,7 @@ export class Pace {
     }
     const step = stepIn(this.#mode);
     this.#mode = mode;
+    this.tempo = undefined;
     if (step && step !== stepIn(mode)) {
       this.remove(step);
     }
@@ -264,7 +267,11 @@ export class Pace {
   after(us: number, elapsedMs: number): number | undefined {
     const { speed } = this;
     if (this.#stretch) {
-      return this.#stretch.after(us, elapsedMs, speed);
+      const untilUs = this.#stretch.after(us, elapsedMs, speed);
+      if (elapsedMs > 0) {
+        this.tempo = ((untilUs ?? us) - us) / (elapsedMs * 1000);
+      }
+      return untilUs;
     }
     const limits = [...this.#flows].map((flow) => flow.after(us, elapsedMs, speed));
     return !this.isHalting && limits.every((limit) => limit !== undefined)
