@@ -65,7 +65,7 @@ export class Requests {
           status.clear();
         }
         // Scripts and lessons also ask in the user's name, and keep their timing.
-        const request = to ? { operation, reads, to } : { operation, reads };
+        const request = { client: PERSON, operation, reads, ...(to && { to }) };
         actions.announce({ request }, by, form ? "person" : "host");
         return answered;
       } catch (error) {
