@@ -138,14 +138,9 @@ export class Controller extends Store {
     return this.#live.frame;
   }
 
-  /** True on our own site, where the element fills the window. @internal */
-  get fillsWindow(): boolean {
-    return this.state.fillsWindow ?? false;
-  }
-
   /** The stressed button. On our own site it is “Put” until the user's first request. A run by hand has none. @internal */
   get stressed(): "put" | "play" | undefined {
-    const usual = this.fillsWindow && !this.state.hasRequested ? "put" : "play";
+    const usual = this.state.fillsWindow && !this.state.hasRequested ? "put" : "play";
     return this.run?.scenario.by_hand ? undefined : usual;
   }
 
@@ -262,7 +257,7 @@ export class Controller extends Store {
   }
 
   #tried({ source, file }: Opening, by: By | undefined, isOpen: boolean): void {
-    const chooser = by && (this.fillsWindow ? "person" : by);
+    const chooser = by && (this.state.fillsWindow ? "person" : by);
     if (isOpen) {
       this.#showOpened(source);
     } else if (chooser === "person" && file !== undefined) {
@@ -296,7 +291,7 @@ export class Controller extends Store {
   #showOpened(source: WorldSource): void {
     const actions = this.run?.openedActions ?? [];
     const isShared =
-      this.fillsWindow && actions.length > 0 && typeof source === "string" && isLink(source);
+      this.state.fillsWindow && actions.length > 0 && typeof source === "string" && isLink(source);
     this.set({
       hasUnseenStart: actions.length > 0 && !this.time.isAtStart,
       sharedRun: isShared ? { link: source, actions } : undefined,

@@ -91,7 +91,7 @@ const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
     return "";
   },
   variables(controller) {
-    controller.narrator.turnOff();
+    controller.set({ isNarratorOff: true });
     controller.open(REPAIR.scenario);
     controller.time.jumpTo(REPAIR.us);
     controller.showAs("ring");

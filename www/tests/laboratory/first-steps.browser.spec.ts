@@ -127,7 +127,7 @@ test("the network is partitioned on the stage", async ({ sharedPage: page }) => 
   });
 
   await test.step("the network is split by clicks alone, and a certain replica is asked", async () => {
-    await call(cluster, ({ controller }) => controller.narrator.turnOff());
+    await call(cluster, ({ controller }) => controller.set({ isNarratorOff: true }));
     await reopen(cluster, "leader-crash", 500_000);
     await use(cluster, "Partition the network");
     await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();

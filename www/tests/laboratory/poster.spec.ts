@@ -118,7 +118,7 @@ test("an action on a poster is told without the changes that led to the poster",
   const [onPoster, onRun] = [POSTER_US, undefined].map((posterUs) => {
     const lab = figure(posterUs);
     const { controller } = lab;
-    controller.narrator.turnOff();
+    controller.set({ isNarratorOff: true });
     if (posterUs === undefined) {
       lab.goTo(POSTER_US);
     }

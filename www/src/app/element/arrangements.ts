@@ -204,7 +204,8 @@ function lineRow(
   const offersStart = sharedRun && (width === "window" || hasUnseenStart);
   const search = tabbed ? controller.instruments?.search : undefined;
   // On our own site, the reader has just chosen the scenario.
-  const namesSubject = controller.narrator.room?.line === "reserved" && !controller.fillsWindow;
+  const namesSubject =
+    controller.narrator.room?.line === "reserved" && !controller.state.fillsWindow;
   return html`<div class="line">
     ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
     ${statusLine(controller.state, controls !== "none", namesSubject)} ${headline}

@@ -221,7 +221,7 @@ export class ClusterView implements ReactiveController {
       controls,
       parts,
       width: this.#width.kind,
-      fillsWindow: controller.fillsWindow,
+      fillsWindow: controller.state.fillsWindow,
     };
     const room = isGuided ? undefined : { ...narratorRoom(options), fits: this.#fits };
     const layout = { room, hasExplain: !isGuided && hasExplain(options) };
@@ -255,7 +255,7 @@ export class ClusterView implements ReactiveController {
       const { guided, addGuide } = GUIDE.value;
       const layout = layoutIn(this.#host.layout);
       const guidedController = addGuide(controller);
-      guidedController.guide.standsAlone = !this.given.isGuided && !controller.fillsWindow;
+      guidedController.guide.standsAlone = !this.given.isGuided && !controller.state.fillsWindow;
       return guided(guidedController, layout, () => this.#explore());
     }
     void this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate());

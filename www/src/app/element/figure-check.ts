@@ -39,7 +39,7 @@ export class FigureCheck implements ReactiveController {
     this.#mistakes.checkFields();
     const isGuided = controller.narrator.room === undefined;
     // On our own site, a run without captions is an experiment, and no figure.
-    const isFigure = Array.isArray(run.scenario.story) || !controller.fillsWindow;
+    const isFigure = Array.isArray(run.scenario.story) || !controller.state.fillsWindow;
     const [mistake] = isFigure && !isGuided ? mistakesIn(state, run, false) : [];
     if (mistake && state.failure === undefined) {
       const message = () => joined("sentences", [words.figure_mistake, worded(mistake.text)]);

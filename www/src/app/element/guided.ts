@@ -48,7 +48,7 @@ export function guided(
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide && isFigure(guide);
   const hasMoves = Boolean(run?.scenario.by_hand && guide && !isBrief);
-  return html`<div class="cluster guided ${controller.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-moves=${hasMoves} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster guided ${controller.state.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-moves=${hasMoves} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"

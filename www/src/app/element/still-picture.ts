@@ -9,9 +9,9 @@ import { COLUMN_WIDTH, layoutOf, stillOfPoster, stillOfRun } from "../../cluster
 import { Printout } from "../../cluster/ui/printout.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { Controller } from "../../model/controller.js";
-import { actionsIn } from "../../model/state/action-count.js";
 import type { StageMode, State } from "../../model/state/state.js";
 import type { Observer } from "../../model/state/store.js";
+import { actionsIn } from "../../model/state/time-state.js";
 import { posterUsIn } from "../../model/time/poster.js";
 import { inCopy } from "../../model/world/copies.js";
 import { copyAt } from "../../model/world/copy-at.js";
@@ -157,14 +157,14 @@ export class StillPicture implements ReactiveController, Observer {
 
   /** True if the logs are still empty or the tag has a poster, at a moment that no reader, script or link has chosen. */
   #isUnplayed(run: RunningWorld, isNew: boolean): boolean {
-    const { state, fillsWindow } = this.#controller;
+    const { state } = this.#controller;
     const isLinkedOrPaused = run.now.at_us > 0 && (isNew || (!state.playing && !state.guide));
     // The guide plays its first step by itself, and that may end with a leader's no-op.
     const entriesMax = state.guide && run.now.at_us > 0 ? 1 : 0;
     const { replicas } = run.enter((world) => world.view());
     const isEmpty = replicas.every(({ log }) => log.last_index <= entriesMax);
     const hasBetterMoment = isEmpty || this.#posterUs !== undefined;
-    return hasBetterMoment && !isLinkedOrPaused && !this.#isMomentChosen && !fillsWindow;
+    return hasBetterMoment && !isLinkedOrPaused && !this.#isMomentChosen && !state.fillsWindow;
   }
 
   /** The tag's paragraph describes the poster, and no reader has chosen the moment at which a figure ends. */

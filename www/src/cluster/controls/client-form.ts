@@ -85,7 +85,7 @@ export class RaftClientForm extends Part implements Sender {
       value: this.#field("value").value,
       counts: this.#counts,
     });
-    const kept = this.controller.fillsWindow && acrossReload("form", fields);
+    const kept = this.controller.state.fillsWindow && acrossReload("form", fields);
     if (kept) {
       const field = this.#field("value");
       field.value = kept.value;

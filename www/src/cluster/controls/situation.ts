@@ -89,8 +89,8 @@ export class RaftSituation extends Part {
 
   /** Ends the opening of our own site by saying what the reader can do. */
   #invitation(): string {
-    const { fillsWindow, state } = this.controller;
-    if (!fillsWindow || !isOpening(state) || !state.frame?.view.leader) {
+    const { state } = this.controller;
+    if (!state.fillsWindow || !isOpening(state) || !state.frame?.view.leader) {
       return "";
     }
     return matchMedia("(pointer: coarse)").matches ? words.invitation_by_touch : words.invitation;

@@ -122,7 +122,7 @@ export class RaftTransport extends Part {
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.stepBack, stepBackIcon)} ${play} ${button(COMMANDS.stepForward, stepIcon)} ${restart}
-        ${controller.state.hasExplain && this.width === "window" && controller.fillsWindow ? undo : nothing}
+        ${controller.state.hasExplain && this.width === "window" && controller.state.fillsWindow ? undo : nothing}
       </div>
       ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .hasSwitch=${this.hasSwitch}></raft-time-menu>` : nothing}
     `;

@@ -79,7 +79,7 @@ export class RaftMoreMenu extends Part {
     const waits = narratorSwitch(controller);
     const lines = html`
       ${alone && has.full ? this.#scenarios() : nothing}
-      ${has.full && controller.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}
+      ${has.full && controller.state.fillsWindow ? commandLine(COMMANDS.undo, controller) : nothing}
       ${commandLine(this.restart, controller)}
       ${hasUnseenStart || sharedRun ? commandLine(COMMANDS.watchFromStart, controller) : nothing}
       ${alone ? speedLine(controller) : nothing} ${waits}

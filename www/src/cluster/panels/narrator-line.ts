@@ -273,7 +273,7 @@ export class RaftNarratorLine extends Part {
     if (asked) {
       return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
     }
-    const isInvitedByHeadline = this.controller.fillsWindow && isOpening(state);
+    const isInvitedByHeadline = this.controller.state.fillsWindow && isOpening(state);
     if (
       this.#hasOpenedMenu ||
       state.run?.scenario.by_hand ||

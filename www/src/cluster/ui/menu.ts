@@ -125,7 +125,7 @@ function coversStatus(line: Element): boolean {
 export function commandLine(command: Command, controller: Controller, options: LineOptions = {}) {
   const { state } = controller;
   return menuLine(command.label(state), () => void command.run(controller), {
-    key: controller.fillsWindow ? command.keys[0] : undefined,
+    key: controller.state.fillsWindow ? command.keys[0] : undefined,
     disabled: command.enabled?.(state) === false,
     ...options,
   });

@@ -42,7 +42,7 @@ export function testResolver(controller: Controller, hasScore: () => boolean): R
       return refusalOf(opening, () => say(words.no_such_test, { name: linked.slice(0, 40) }));
     }
     // Our own site chooses its parts by the section, so there the link asks for the score.
-    if (controller.fillsWindow ? linked === undefined : !hasScore()) {
+    if (controller.state.fillsWindow ? linked === undefined : !hasScore()) {
       return builtIn
         ? refusalOf(opening, () => say(words.test_needs_score, { name: builtIn.name }))
         : opening;

@@ -198,12 +198,7 @@ export class Narrator {
     return result;
   }
 
-  /** Turns the narrator off in this element. The reader's stored choice stays as it is. */
-  turnOff(): void {
-    this.#uses.store.set({ isNarratorOff: true });
-  }
-
-  /** Takes note of the reader's choice with the switch, which overrides a host's speed and `turnOff`. */
+  /** Takes note of the reader's choice with the switch, which overrides `isNarratorOff`. */
   switched(): void {
     this.#uses.store.set({ isNarratorOff: false });
     this.on("act");

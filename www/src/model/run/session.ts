@@ -34,13 +34,14 @@ type Needs = Basics & { readonly display: Display; readonly pace: Pace; readonly
 
 export class Session implements Resident {
   inSight = false;
+  /** The checkpoint of the world that was freed when the session went to sleep. */
+  checkpoint: Checkpoint | undefined;
   /** True if the element is in the page. */
   attached = false;
   readonly #uses: Needs;
   readonly #wanted: () => WantedRun;
   /** True if the element has become visible or received a call since it was attached. */
   #awake = false;
-  #checkpoint: Checkpoint | undefined;
   #absent: string | undefined;
   /** The downloads that the first world waits for, besides the core. */
   readonly #preparations: Promise<unknown>[] = [];
@@ -55,11 +56,6 @@ export class Session implements Resident {
   /** The reason why no world is expected, or `undefined` if a world exists or will start soon. */
   get whyAbsent(): string | undefined {
     return this.#absent ?? this.#uses.store.state.refusal;
-  }
-
-  /** The checkpoint of the world that was freed when the session went to sleep. */
-  get checkpoint(): Checkpoint | undefined {
-    return this.#checkpoint;
   }
 
   get awaited(): boolean {
@@ -97,7 +93,7 @@ export class Session implements Resident {
   /** Replaces the running world, or the sleeping one, with a new one. */
   begin(run: RunningWorld, opening: Opening): void {
     const { store, pace } = this.#uses;
-    this.#checkpoint = undefined;
+    this.checkpoint = undefined;
     // This also ends a replay, which restores the mode before it.
     this.#end();
     // The previous world halted by itself and was not paused by the user, so play the new world.
@@ -213,7 +209,7 @@ export class Session implements Resident {
   /** Restores the world from its checkpoint. Returns false if the replay fails. */
   resume({ recording, events }: Checkpoint): boolean {
     const { store, live, status } = this.#uses;
-    this.#checkpoint = undefined;
+    this.checkpoint = undefined;
     const fail = (message: () => string) => store.fail({ message, code: "core", recording });
     try {
       const run = RunningWorld.replay(store.platform, { recording, events });
@@ -264,7 +260,7 @@ export class Session implements Resident {
 
   #sleep(): void {
     this.#awake = false;
-    this.#checkpoint = this.#uses.live.run?.checkpoint() ?? this.#checkpoint;
+    this.checkpoint = this.#uses.live.run?.checkpoint() ?? this.checkpoint;
     this.#expectNone(TAKEN_OUT);
     this.#end();
   }

@@ -173,11 +173,10 @@ export class WantedRun {
     if (live.run) {
       return see(live.run, false);
     }
-    const opening = this.#pending ?? { source: store.state.source };
     const checkpoint = this.#pending ? undefined : session.checkpoint;
     const copy = checkpoint
       ? RunningWorld.replay(store.platform, checkpoint)
-      : this.#create(opening, this.seed);
+      : this.#create(this.#pending ?? { source: store.state.source }, this.seed);
     try {
       copy.finishSeek();
       return see(copy, !checkpoint);
@@ -254,7 +253,7 @@ export class WantedRun {
     return "earlier" in wanted && !wanted.fetch ? wanted.earlier : this.#uses.store.state.source;
   }
 
-  /** Changes the wanted run, and publishes it in the state. No other code writes either. */
+  /** Changes the wanted run, and publishes it in the state. */
   #want(wanted: Wanted, seed: number | undefined): void {
     const { store, live } = this.#uses;
     const earlier = this.#earlier;

@@ -132,7 +132,7 @@ export interface State extends TimeState {
   /** The opening of the live run, or of the sleeping one. @internal */
   readonly opening?: Opening | undefined;
   /** True on our own site, where the element fills the window. @internal */
-  readonly fillsWindow?: boolean;
+  readonly fillsWindow: boolean;
   /** True if the element keeps its panels and branches under the button “Explain”. @internal */
   readonly hasExplain?: boolean;
   /** The URL of the page that shared links point to, or `undefined` if this element offers no links. @internal */
@@ -268,5 +268,6 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     givenUp: undefined,
     colours: 0,
     offScreen: true,
+    fillsWindow: false,
   };
 }

@@ -66,3 +66,8 @@ export function branchesNow(
   const same = branches?.shown === before.branches?.shown;
   return { branches, picked: same ? before.picked : undefined };
 }
+
+/** Returns the number of actions and requests on all branches, without those of the scenario. */
+export function actionsIn({ branches }: TimeState): number {
+  return branches?.branches.reduce((sum, { interventions }) => sum + interventions, 0) ?? 0;
+}

@@ -98,7 +98,7 @@ export class RaftComparison extends Part {
   }
 
   protected override willUpdate(): void {
-    if (!this.hasUpdated && this.controller.fillsWindow) {
+    if (!this.hasUpdated && this.controller.state.fillsWindow) {
       const kept = acrossReload("comparison.1", () => ({ plan: this.plan, results: this.results }));
       this.plan = kept?.plan ?? this.plan;
       this.results = kept?.results;
