@@ -187,6 +187,7 @@ fn one_thing(goal: &Goal) -> Valid {
         ("lacks", "replica", goal.lacks.is_some()),
         ("members", "replica", goal.members.is_some()),
         ("longer_than", "replica", goal.longer_than.is_some()),
+        ("client_entry", "in_sync", goal.client_entry.is_some()),
         ("taken", "write", goal.taken.is_some()),
         ("on", "write", goal.on.is_some()),
         ("copies", "write", goal.copies.is_some()),

@@ -1,6 +1,6 @@
 //! Evaluates conditions. This is the only module that defines the meaning of each condition.
 
-use raftarium_raft::{Log, LogIndex, ReplicaId, Term};
+use raftarium_raft::{Log, LogIndex, Payload, ReplicaId, Term};
 
 use super::actions::is_called;
 use super::writes::{Write, find};
@@ -118,7 +118,10 @@ impl AfterEvent<'_> {
                 .any(|server| self.replica_matches(goal, server));
         }
         if let Some(in_sync) = &goal.in_sync {
-            return self.is_in_sync(in_sync);
+            return self.is_in_sync(in_sync)
+                && goal
+                    .client_entry
+                    .is_none_or(|wanted| wanted == self.leader_has_client_entry());
         }
         if let Some(write) = &goal.write {
             return find(self.writes, write).is_some_and(|write| self.is_written(goal, write));
@@ -188,6 +191,18 @@ impl AfterEvent<'_> {
                     it.replica.log().last_index() == last && it.replica.commit_index() == last
                 })
             })
+    }
+
+    /// True if the leader's log, or the snapshot that precedes it, holds an entry from a client.
+    fn leader_has_client_entry(&self) -> bool {
+        let leader = self.world.leader();
+        let server = self.world.servers.iter().find(|it| Some(it.id()) == leader);
+        server.and_then(Server::volatile).is_some_and(|leader| {
+            // The entries that a snapshot has replaced are known only from the store.
+            let has_applied = leader.store.sessions() > 0 || !leader.store.is_empty();
+            let mut entries = leader.replica.log().entries_from(LogIndex(0));
+            has_applied || entries.any(|entry| matches!(entry.payload, Payload::Command(_)))
+        })
     }
 
     /// True if the write satisfies all qualifying fields of a `write` condition.

@@ -87,6 +87,9 @@ pub struct Goal {
     /// end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub in_sync: Option<InSync>,
+    /// With `in_sync`: whether the logs, or their snapshots, hold an entry from a client.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub client_entry: Option<bool>,
 
     /// This put satisfies the other fields of the condition.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -232,6 +232,34 @@ fn what_was_remembered_comes_back_with_its_moment() {
 }
 
 #[test]
+fn equal_logs_hold_a_client_entry_after_a_put_and_after_its_snapshot() {
+    let mut world = World::new(Scenario::default(), 1);
+    let goals = [
+        r#"{"in_sync": "all"}"#,
+        r#"{"in_sync": "all", "client_entry": true}"#,
+        r#"{"in_sync": "all", "client_entry": false}"#,
+    ]
+    .map(goal);
+    world.pursue(goals.to_vec(), 0).expect("they are valid");
+    world.run_until(1_000_000);
+    let mut held_after = |json: &str| {
+        let action = Action::from_json(json).expect("it is an action");
+        world.apply(action).expect("it can be done");
+        world.run_until(world.now_us() + 1_000_000);
+        world.goals().iter().map(|it| it.holds).collect::<Vec<_>>()
+    };
+    let snapshot = r#"{"take_snapshot": {"replica": "leader"}}"#;
+    let put = r#"{"request": {"operation": {"put": {"key": "x", "value": "1"}}}}"#;
+    let retain_none = r#"{"set_snapshots": {"snapshots": {"retain_entries": 0}}}"#;
+    // So far, the logs hold only the leader's empty entry.
+    assert_eq!(held_after(retain_none), [true, false, true]);
+    assert_eq!(held_after(snapshot), [true, false, true]);
+    assert_eq!(held_after(put), [true, true, false]);
+    assert_eq!(held_after(snapshot), [true, true, false]);
+    assert_eq!(held_after(r#"{"crash": {"replica": 1}}"#), [false; 3]);
+}
+
+#[test]
 fn what_was_refused_counts_as_done() {
     let mut world = World::new(Scenario::default(), 1);
     let goals = [
@@ -314,6 +342,10 @@ fn a_fault_is_told_with_its_place() {
         (
             r#"{"in_sync": [1, 7]}"#,
             "[0].in_sync: there is no replica 7",
+        ),
+        (
+            r#"{"running": 3, "client_entry": true}"#,
+            "[0].client_entry: belongs with `in_sync`",
         ),
         (r#"{"hold": {"leader": 1}}"#, "[0]: missing field `for_us`"),
         (r#"{"all": []}"#, "[0].all: needs at least one condition"),
