@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { storyLink } from "../../pkg/raftarium.js";
+import { fencedBlock } from "../../src/features/authoring/story/editor/take-away.js";
 import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { Driver } from "../driver.js";
@@ -140,6 +141,53 @@ test("the editor opens links, and hands out its figure", async ({ page }) => {
     expect(file.suggestedFilename()).toBe("logs.svg");
     await field(page).fill(`${quiz} 1`);
     await expect(withAnswers).toBeVisible();
+  });
+
+  await test.step("a table's block, tag, picture and link have answers only on request", async () => {
+    const table = "a: 1 1\nb: 1\nc: 1 2";
+    const [withAnswers, wrapped] = [page.getByLabel("With answers"), page.locator("#wrapped")];
+    const findings = page.locator("raft-logs .finding");
+    await field(page).fill(table);
+    await expect(page).toHaveURL(new RegExp(`#${storyLink(table)}$`));
+    await page.reload();
+    await expect(findings.first()).toBeVisible();
+    await expect(withAnswers).not.toBeChecked();
+    const links: string[] = [];
+    for (const answers of [false, true]) {
+      await withAnswers.setChecked(answers);
+      await press(page, "Markdown");
+      await expect(wrapped).toHaveValue(
+        fencedBlock("raft-logs", `${answers ? "# answers\n" : ""}${table}`),
+      );
+      await press(page, "Tag");
+      await expect(wrapped).toHaveValue(answers ? /^<raft-logs answers>/ : /^<raft-logs>/);
+      const [file] = await Promise.all([page.waitForEvent("download"), press(page, "SVG file")]);
+      expect(file.suggestedFilename()).toBe(answers ? "logs-answers.svg" : "logs.svg");
+      await press(page, "Link");
+      links.push(new URL(await wrapped.inputValue()).hash);
+    }
+    await page.goto(`./?reader${links[1]}`);
+    await expect(findings.first()).toBeVisible();
+    await page.goto(`./?reader${links[0]}`);
+    await expect(page.locator("raft-logs").getByRole("rowheader")).toHaveCount(3);
+    await expect(findings).toHaveCount(0);
+    await expect(withAnswers).toBeHidden();
+  });
+
+  await test.step("so have a story's, and the box follows the text's own option", async () => {
+    const story = `${STORY}\n? entry 1 is committed\nB restarts`;
+    const [withAnswers, wrapped] = [page.getByLabel("With answers"), page.locator("#wrapped")];
+    await field(page).fill(story);
+    await press(page, "Markdown");
+    await expect(wrapped).toHaveValue(fencedBlock("raft-story", story));
+    await withAnswers.check();
+    await expect(wrapped).toHaveValue(fencedBlock("raft-story", `# answers\n${story}`));
+    await withAnswers.uncheck();
+    await field(page).fill(`# answers\n${story}`);
+    await expect(withAnswers).toBeChecked();
+    await withAnswers.uncheck();
+    await press(page, "Link");
+    await expect(wrapped).toHaveValue(new RegExp(`#${storyLink(story)}$`));
   });
 
   await test.step("the editor shows a doubt once, and saves or copies a PNG that fits a canvas", async () => {

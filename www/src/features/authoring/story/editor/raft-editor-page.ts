@@ -80,7 +80,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   /** The reason why the address could not be opened. */
   declare private failure: string | undefined;
   readonly #drafts = new Drafts();
-  /** The text that a link has brought, unless it is one of the author's drafts. */
+  /** The text that a link has brought, unless this page has written that address for its author. */
   #received: string | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
@@ -164,7 +164,8 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   #writeAddress(): void {
     try {
       if (location.hash === BARE && this.text !== "") {
-        history.replaceState(null, "", `#${STORY_CORE.enter(() => storyLink(this.text))}`);
+        const link = STORY_CORE.enter(() => storyLink(this.text));
+        history.replaceState({ isAuthors: true }, "", `#${link}`);
       }
     } catch {
       // The text is too long for a link. The editor says so when the author asks for one.
@@ -178,7 +179,8 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
       return;
     }
     this.#read(() => figureIn(location.hash).text);
-    this.#received = this.#drafts.all.includes(this.text) ? undefined : this.text;
+    // An author who tries a link must see what its readers see, even if its text is a draft.
+    this.#received = history.state?.isAuthors ? undefined : this.text;
   }
 
   #read(text: () => string): void {

@@ -31,7 +31,7 @@ import { Completions } from "./completions.js";
 import { editorStyle } from "./editor.css.js";
 import { copyPng, savePng } from "./png.js";
 import { hasPicture, type Reading, read } from "./reading.js";
-import { fencedBlock, storyTag } from "./take-away.js";
+import { fencedBlock, showsAnswers, storyTag, withAnswers } from "./take-away.js";
 
 /** The figure waits for a pause in typing, because half a word is nearly always a mistake. */
 const PAUSE_MS = 300;
@@ -50,6 +50,7 @@ export class RaftEditor extends LitElement {
     reading: { state: true },
     marked: { state: true },
     status: { state: true },
+    givesAnswers: { state: true },
   };
   static override styles = [shared, editorStyle];
 
@@ -71,12 +72,13 @@ export class RaftEditor extends LitElement {
   /** The lines of the step that the figure shows. */
   declare private marked: RaftStepDetail | undefined;
   declare private status: string;
+  /** The state of “With answers”. It follows the text's own option, until the author changes it. */
+  declare private givesAnswers: boolean;
   /** The text that was typed last, until the figure shows it. */
   #typed: string | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
   /** The last reading with a picture, while the text that is being typed has none. */
   #stale: Reading | undefined;
-  #savesAnswers = true;
   readonly #completions = new Completions(this);
 
   static define(): void {
@@ -100,6 +102,20 @@ export class RaftEditor extends LitElement {
   get #asksReader(): boolean {
     const { text } = this;
     return text === this.received && (QUESTION.test(text) || attributesIn(text).has("quiz"));
+  }
+
+  /** True if a link has brought a table whose author has left out the answers. */
+  get #isBareTable(): boolean {
+    const { text, table } = this.reading;
+    const options = attributesIn(text);
+    const asks = options.has("answers") || options.has("quiz");
+    return table !== undefined && text === this.received && !asks;
+  }
+
+  /** True if the figure has answers, and the user may choose whether to take them away. */
+  get #offersAnswers(): boolean {
+    const { text, table } = this.reading;
+    return (table !== undefined || QUESTION.test(text)) && !this.#asksReader && !this.#isBareTable;
   }
 
   #shown(text = this.text): string {
@@ -216,9 +232,10 @@ export class RaftEditor extends LitElement {
     const comments = OPENING_COMMENTS.exec(text)?.[0] ?? "";
     const edit = (edited: Given) =>
       this.onEdit(comments + edited.text, this.text.trim() !== (comments + table?.text).trim());
-    // A link opens this editor, so a quiz must ask first here too.
+    // A link opens this editor, so a quiz must ask first here too. An edit would make the reader the author.
+    const isBare = this.#isBareTable;
     return tag
-      ? html`<raft-logs answers editable ?quiz=${attributesIn(text).has("quiz")} .onEdit=${edit}>${text}</raft-logs>`
+      ? html`<raft-logs ?answers=${!isBare} ?editable=${!isBare} ?quiz=${attributesIn(text).has("quiz")} .onEdit=${edit}>${text}</raft-logs>`
       : html`<p class="muted">${words.empty}</p>`;
   }
 
@@ -230,8 +247,13 @@ export class RaftEditor extends LitElement {
       this.form = form;
       this.status = "";
     };
+    const chooseAnswers = ({ target }: Event) => {
+      this.givesAnswers = (target as HTMLInputElement).checked;
+      this.status = "";
+    };
     return html`<div class="row" role="group" aria-label=${words.take_away}>
         ${forms.map((form) => html`<button aria-pressed=${form === this.form} @click=${() => choose(form)}>${labels[form].name}</button>`)}
+        <label ?hidden=${!this.#offersAnswers}><input type="checkbox" .checked=${this.givesAnswers} @change=${chooseAnswers} />${words.with_answers}</label>
       </div>
       <label for="wrapped">${labels[this.form].about}</label>
       <textarea id="wrapped" class="mono" rows="3" readonly .value=${value}></textarea>
@@ -243,16 +265,11 @@ export class RaftEditor extends LitElement {
   }
 
   #pictures() {
-    const { text, table } = this.reading;
     const offer = (label: string, deliver: Delivery) =>
       html`<button ?disabled=${!hasPicture(this.reading)} @click=${() => this.#deliver(deliver)}>${label}</button>`;
-    const choose = ({ target }: Event) => {
-      this.#savesAnswers = (target as HTMLInputElement).checked;
-    };
     return html`<div class="row">
       ${offer(words.svg, (name, svg) => download(`${name}.svg`, "image/svg+xml", svg))}
       ${offer(words.png, savePng)} ${offer(words.copy_png, (_, svg) => copyPng(svg))}
-      <label ?hidden=${this.#asksReader || (!table && !QUESTION.test(text))}><input type="checkbox" checked @change=${choose} />${words.with_answers}</label>
     </div>`;
   }
 
@@ -262,17 +279,18 @@ export class RaftEditor extends LitElement {
     if (!tag) {
       return {};
     }
+    const asChosen = (text: string) =>
+      this.#offersAnswers ? withAnswers(text, this.givesAnswers) : text;
     // A block or a tag has the translated captions. A link is the same in every language.
-    const shown = this.#shown(text);
-    const withOptions = steps || attributesIn(text).size > 0 ? shown : `# answers\n${text}`;
+    const shown = asChosen(this.#shown(text));
     if (this.form === "block") {
-      return { value: fencedBlock(tag, withOptions) };
+      return { value: fencedBlock(tag, shown) };
     }
     if (this.form === "tag") {
-      return { value: steps ? storyTag(shown) : (table?.tag(attributesIn(withOptions)) ?? "") };
+      return { value: steps ? storyTag(shown) : (table?.tag(attributesIn(shown)) ?? "") };
     }
     try {
-      return { value: `${this.base}#${STORY_CORE.enter(() => storyLink(text))}` };
+      return { value: `${this.base}#${STORY_CORE.enter(() => storyLink(asChosen(text)))}` };
     } catch (error) {
       return { refusal: say(words.no_link, { reason: sourceError(error) }) };
     }
@@ -300,6 +318,9 @@ export class RaftEditor extends LitElement {
   #read(): void {
     this.#typed = undefined;
     const last = this.#stale ?? this.reading;
+    if (!this.reading || showsAnswers(this.reading.text) !== showsAnswers(this.text)) {
+      this.givesAnswers = showsAnswers(this.text);
+    }
     this.reading = inLanguageOf(this, () => read(this.text));
     const isUnfinished = this.reading.mistake && !hasPicture(this.reading);
     this.#stale = isUnfinished && last && hasPicture(last) ? last : undefined;
@@ -348,7 +369,7 @@ export class RaftEditor extends LitElement {
     const { table } = this.reading;
     const story = this.renderRoot.querySelector("raft-story");
     await story?.ready;
-    const answers = this.#savesAnswers && !this.#asksReader;
+    const answers = this.givesAnswers && this.#offersAnswers;
     const svg = table ? asSvgText(filePicture(table, answers)) : story?.svg({ answers });
     const name = table ? `logs${answers ? "-answers" : ""}` : "story";
     this.status = svg ? await deliver(name, svg) : words.too_large;

@@ -1,4 +1,28 @@
-/** Wraps a text for an author's own notes, so that it arrives unchanged whatever it contains. */
+/** Prepares a text for an author's readers, and wraps it so that it arrives unchanged whatever it contains. */
+import { attributesIn } from "../../first-line.js";
+
+/** True if the text's options show its answers without asking. */
+export function showsAnswers(text: string): boolean {
+  const options = attributesIn(text);
+  return options.has("answers") && !options.has("quiz");
+}
+
+/** Returns the text with options that show its answers, or that do not. Its other options stay. */
+export function withAnswers(text: string, isShown: boolean): string {
+  const options = attributesIn(text);
+  if (isShown ? showsAnswers(text) : !options.has("answers")) {
+    return text;
+  }
+  const rest = options.size > 0 ? text.trimStart().replace(/[^\n]*\n?/, "") : text;
+  if (isShown) {
+    options.set("answers", "").delete("quiz");
+  } else {
+    options.delete("answers");
+  }
+  const words = [...options].map(([name, value]) => (value ? `${name}=${value}` : name));
+  // Without a line of options, the next comment becomes the first line.
+  return words.length > 0 ? `# ${words.join(" ")}\n${rest}` : withAnswers(rest, false);
+}
 
 /** Returns a block of Markdown. Its fence is longer than any run of backticks inside. */
 export function fencedBlock(language: string, text: string): string {
