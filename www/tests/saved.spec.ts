@@ -1,7 +1,7 @@
 /** The files and links that earlier versions of the page saved, as far as they need no browser. `saved.ts` describes them. */
 import { exerciseLink, lessonWithSeed } from "../pkg/raftarium.js";
 import { Progress } from "../src/features/guide/chapters/progress.js";
-import { keptCodes } from "../src/features/guide/exercise/kept.js";
+import { KeptCodes } from "../src/features/guide/exercise/kept.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { expect } from "./cluster.js";
 import { test } from "./laboratory/model.js";
@@ -55,7 +55,9 @@ test("solutions that are stored under an exercise's JSON are found under today's
   const codes = [[0, saved("../0.9.4/catching-up/exercise.code")]];
   const value = { getItem: () => JSON.stringify([{ exercise, codes }]) };
   Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
-  const found = [1, 2].map((seed) => keptCodes(JSON.stringify(lessonWithSeed(exercise, seed))));
+  const found = [1, 2].map((seed) =>
+    new KeptCodes().of(JSON.stringify(lessonWithSeed(exercise, seed))),
+  );
   Reflect.deleteProperty(globalThis, "localStorage");
   expect(found).toEqual([codes, []]);
 });

@@ -130,9 +130,9 @@ test("an exercise that was handed out can be edited", async ({ page }) => {
   const cluster = page.locator("raft-cluster");
 
   await test.step("what is reached by itself is no exercise, and one can be changed", async () => {
-    await dialog.getByLabel("It is solved when they").selectOption("in_sync");
-    await expect(dialog.getByRole("alert")).toContainText("That happens by itself here");
     await dialog.getByLabel("It is solved when they").selectOption("own");
+    await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "in_sync": "all" }');
+    await expect(dialog.getByRole("alert")).toContainText("That happens by itself here");
     await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "runing": 3 }');
     await expect(dialog.getByRole("alert")).toContainText("runing");
     await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "running": 3 }');

@@ -72,7 +72,7 @@ export class AddressBar {
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
-    this.#places = new Places(cluster);
+    this.#places = new Places(cluster, () => this.#exercise() !== undefined);
     cluster.controller.sharing.base = bareAddress("lang");
     cluster.controller.observe(this);
     window.addEventListener("popstate", () => this.#follow());

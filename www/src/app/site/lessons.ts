@@ -25,6 +25,7 @@ export function prepareLessons({ controller }: RaftCluster): void {
     guide.school.progress.keepInBrowser(PROGRESS_KEY);
     // A reload may bring another version, whose lessons the moves no longer fit.
     guide.school.work.keepInTab(`raftarium.work.${VERSION}`);
+    guide.forgetting.includeOtherTabs();
     guide.school.hasOpening = true;
   });
 }

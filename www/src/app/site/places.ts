@@ -33,9 +33,12 @@ export class Places {
   #lesson: string | undefined;
   /** The source that replaced it. Once the reader opens another, “Learn” guides through that one. */
   #replacement: WorldSource | undefined;
+  readonly #isOfExercise: () => boolean;
 
-  constructor(cluster: RaftCluster) {
+  /** `isOfExercise` returns true while the current run belongs to an exercise. */
+  constructor(cluster: RaftCluster, isOfExercise: () => boolean) {
     this.#cluster = cluster;
+    this.#isOfExercise = isOfExercise;
   }
 
   /** This also holds while another section hides the guide. */
@@ -45,19 +48,27 @@ export class Places {
 
   /** Shows a section with the current cluster. */
   show(section: Section): void {
-    const { run, sharing, guide, state } = this.#cluster.controller;
+    const { guide } = this.#cluster.controller;
     if (section === "laboratory") {
       guide?.school.cancelVisit();
     }
     if (section === "learn" && !this.#hasGuide) {
-      const link = sharing.address();
-      const moment = link?.whole ? link.fragment : run?.look((world) => world.tree());
-      // Only its source gives a graded run its score.
-      this.#run = shownGraded(state) ? state.source : moment;
-      this.#sharedRun = state.sharedRun;
       this.#lesson = undefined;
+      // An exercise's run has the student's number and moves, and would outlast “Forget” here.
+      if (!this.#isOfExercise()) {
+        this.#saveRun();
+      }
     }
     showSection(section, this.#cluster);
+  }
+
+  #saveRun(): void {
+    const { run, sharing, state } = this.#cluster.controller;
+    const link = sharing.address();
+    const moment = link?.whole ? link.fragment : run?.look((world) => world.tree());
+    // Only its source gives a graded run its score.
+    this.#run = shownGraded(state) ? state.source : moment;
+    this.#sharedRun = state.sharedRun;
   }
 
   /** Remembers and ends the current lesson, before the browser's history replaces it with the run of a link. */

@@ -166,6 +166,8 @@ export interface Exercise {
   readonly solvedSteps: readonly number[];
   /** The code to hand in, once a task is solved. */
   readonly code: string | undefined;
+  /** True if the browser has refused to store a solution, so that a reload would lose it. */
+  readonly isUnstored: boolean;
   /**
    * The reason why the last attempt was not added to `code`, the text that the student hands in.
    */

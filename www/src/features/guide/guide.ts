@@ -23,6 +23,7 @@ import type { GuideState, Place } from "./guide-state.js";
 import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
 import { Bookmark } from "./place/bookmark.js";
+import { Forgetting } from "./place/forgetting.js";
 import type { LeftStep } from "./place/kept-work.js";
 import { HASTES, type Haste, Playback } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
@@ -49,6 +50,7 @@ export class Guide implements GuideListener {
   /** The student's work, if the lesson is an exercise. */
   readonly homework: Homework;
   readonly school: School;
+  readonly forgetting: Forgetting;
   /** True on Raftarium's own page, where the guide may take the focus and the arrow keys. */
   ownsPage = false;
   /** True if a host shows one scenario in the guide, as on a slide. It then has no link to the lessons. @internal */
@@ -59,6 +61,7 @@ export class Guide implements GuideListener {
     this.#playback = new Playback(controller);
     this.school = new School(controller, (step, place) => this.beginAt(step, place));
     this.homework = new Homework(controller, this.school.work);
+    this.forgetting = new Forgetting(this.school, this.homework);
     this.#attempt = new Attempt(controller, this.#playback, this.homework, this.school);
     this.#bookmark = new Bookmark(controller, this.#attempt, this.school.work);
   }

@@ -3,7 +3,13 @@
  * file uses no element.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
+import {
+  type Goal,
+  isCalled,
+  type Lesson,
+  type Offer,
+  type Recording,
+} from "../../../../pkg/raftarium.js";
 import { listed, sentence } from "../../../base/text/names.js";
 import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
@@ -73,6 +79,8 @@ export interface Draft {
   readonly seconds: number;
   readonly hints: readonly string[];
   readonly ownSeed: boolean;
+  /** The students' buttons for requests, if they no longer follow the run. */
+  readonly offers?: readonly Offer[] | undefined;
 }
 
 export function basisOf(run: Recording, shownUs: number): Basis {
@@ -96,7 +104,7 @@ export function usBefore({ at_us }: Done[number], { scenario }: Recording): numb
 }
 
 /** Returns the exercise as the text of a lesson file. */
-export function fileOf({ recording }: Basis, draft: Draft): string {
+export function fileOf(basis: Basis, draft: Draft): string {
   const { original, title, say, fromUs, before, goal, may, actions, seconds, hints, ownSeed } =
     draft;
   const { lesson, step: index = 0 } = original ?? {};
@@ -107,14 +115,14 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
     seed,
     behaviour,
     interventions = [],
-  } = isUnmoved ? lesson.recording : recording;
+  } = isUnmoved ? lesson.recording : basis.recording;
   // The steps take the place of the scenario's narration.
   const { story: _, ...cluster } = scenario;
 
   const steps = lesson?.steps ?? [{ show: ["logs", "terms", "timers"] }];
   const beginning = { at_us: fromUs, from_us: fromUs, on: undefined, replica: undefined };
   const until_us = fromUs + Math.round(seconds * 1e6);
-  const offers = withRequests(steps[index]?.task?.offers ?? [], recording, draft);
+  const offers = offersOf(basis, draft);
   const edited = {
     ...steps[index],
     say,
@@ -142,6 +150,13 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
     steps: steps.map((step, at) => (at === index ? edited : step)),
   };
   return JSON.stringify(file, null, 2);
+}
+
+/** Returns the offers of the draft's task. */
+export function offersOf({ recording }: Basis, draft: Draft): readonly Offer[] {
+  const { original, offers } = draft;
+  const own = original?.lesson.steps[original.step]?.task?.offers ?? [];
+  return offers ?? withRequests(own, recording, draft);
 }
 
 /**

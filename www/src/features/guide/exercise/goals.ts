@@ -21,7 +21,8 @@ const GOALS: Record<Exclude<GoalName, "own">, (write: string) => Goal> = {
       { write, on: 0 },
     ],
   }),
-  in_sync: () => ({ in_sync: "all" }),
+  // Otherwise the first election would reach this goal, with empty logs.
+  in_sync: () => ({ in_sync: "all", client_entry: true }),
   stale_read: () => ({ event: "stale_read" }),
   broken: () => ({ broken: "any" }),
 };

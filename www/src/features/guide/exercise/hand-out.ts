@@ -26,7 +26,7 @@ interface Finished {
   readonly isWaiting: boolean;
   readonly said: Said | undefined;
   onSaid(said: Said): void;
-  /** Called when the teacher takes the exercise out of the dialog. */
+  /** Called when the teacher copies or saves the exercise. */
   onHandOut(): void;
   /** True if this version of the exercise was saved for Hugo. */
   readonly isSaved: boolean;
@@ -54,14 +54,10 @@ export function handOut(controller: Controller, exercise: Finished) {
     const isCopied = await copyText(link);
     onSaid(isCopied ? { text: status.link_copied } : { text: words.copy_by_hand, link });
   };
-  const preview = () => {
-    onHandOut();
-    onTry(text);
-  };
   const select = (event: Event) => (event.target as HTMLInputElement).select();
   const { steps }: Lesson = JSON.parse(text);
   return html`<div class="buttons">
-      <button class="primary" ?disabled=${isWaiting} @click=${preview}>${words.try} ${nextIcon}</button>
+      <button class="primary" ?disabled=${isWaiting} @click=${() => onTry(text)}>${words.try} ${nextIcon}</button>
       <button ?disabled=${isWaiting} @click=${save}>${saveIcon} ${words.save}</button>
       ${
         site && fragment

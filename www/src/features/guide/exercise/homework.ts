@@ -3,13 +3,7 @@
  * solution code, which is one string that they submit for all tasks.
  */
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
-import {
-  checkCode,
-  joinCodes,
-  type Lesson,
-  lessonWithSeed,
-  seedOfNumber,
-} from "../../../../pkg/raftarium.js";
+import { checkCode, type Lesson, lessonWithSeed, seedOfNumber } from "../../../../pkg/raftarium.js";
 import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { enterCore, openLink, plain } from "../../../base/wasm/load.js";
@@ -19,9 +13,9 @@ import type { Exercise, Script } from "../guide-state.js";
 import type { KeptWork } from "../place/kept-work.js";
 import { changeGuide } from "../state.js";
 import { fragmentOf, gradedTasks, isExercise, pointsOf, workNameOf } from "./exercise.js";
-import { keepCode, keptCodes } from "./kept.js";
+import { KeptCodes } from "./kept.js";
 import { isPreviewing } from "./preview.js";
-import { type Solution, saveSolutions, solutionsIn } from "./work-file.js";
+import { codeOf, type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
 export class Homework {
   readonly #controller: Controller;
@@ -37,6 +31,7 @@ export class Homework {
   #scripted: number | undefined;
   /** True if solutions are kept in the browser. Only Raftarium's own page does that. */
   keepsInBrowser = false;
+  readonly #kept = new KeptCodes();
 
   constructor(controller: Controller, work: KeptWork) {
     this.#controller = controller;
@@ -88,6 +83,30 @@ export class Homework {
     const number = this.#work.get("number", workNameOf(String(this.#handedOut)));
     if (number !== undefined) {
       this.start(number);
+    }
+  }
+
+  /** The solutions of all exercises and students, if they are kept in the browser. */
+  get kept(): KeptCodes | undefined {
+    return this.keepsInBrowser ? this.#kept : undefined;
+  }
+
+  /**
+   * Drops the number, the solutions and the run that are in memory. An open exercise begins again with whatever
+   * the browser keeps, and a page of the lessons stays in front of it.
+   */
+  startOver(): void {
+    const controller = this.#controller;
+    const { source, coursePage } = controller.state;
+    if (isPreviewing(controller)) {
+      return;
+    }
+    const handedOut = this.handedOutAs(source);
+    this.#reset(undefined, undefined, undefined);
+    if (isExercise(handedOut)) {
+      controller.set({ guide: undefined });
+      controller.open(handedOut);
+      controller.set({ coursePage });
     }
   }
 
@@ -164,7 +183,7 @@ export class Homework {
 
   /** Adds the solutions in a saved file, if grading accepts them, and shows the result. */
   async open(file: File): Promise<void> {
-    const solutions = await solutionsIn(file);
+    const exercises = await solutionsIn(file);
     this.#controller.platform.resumeLanguage?.();
     const { guide } = this.#controller.state;
     if (!guide?.exercise) {
@@ -175,9 +194,12 @@ export class Homework {
       changeGuide(this.#controller, { exercise });
       return;
     }
-    const accepted = solutions?.map((solution) => this.#addSaved(guide.lesson, solution));
-    const result = accepted?.includes(false) ? words.work_does_not_fit : words.work_opened;
-    const fileStatus = say(solutions ? result : words.not_work, { file: file.name });
+    // The file from “Forget” may also hold other exercises.
+    const fitting = exercises
+      ?.map((solutions) => solutions.map((solution) => this.#addSaved(guide.lesson, solution)))
+      .filter((accepted) => !accepted.includes(false));
+    const result = fitting?.length ? words.work_opened : words.work_does_not_fit;
+    const fileStatus = say(exercises ? result : words.not_work, { file: file.name });
     changeGuide(this.#controller, { exercise: { ...this.#state(guide.lesson), fileStatus } });
   }
 
@@ -200,7 +222,7 @@ export class Homework {
     const refused = this.#add(lesson, step, single);
     const key = this.#storageKey();
     if (key !== undefined && refused === undefined) {
-      keepCode(key, step, single);
+      this.#kept.add([{ exercise: key, codes: [[step, single]] }]);
     }
     return refused;
   }
@@ -214,7 +236,7 @@ export class Homework {
   /** Adds the solutions from an earlier visit or another tab, if grading accepts them. */
   #restore(lesson: Script): void {
     const key = this.#storageKey();
-    const kept = key === undefined ? [] : keptCodes(key);
+    const kept = key === undefined ? [] : this.#kept.of(key);
     for (const [step, code] of kept.filter(([step]) => !this.#codes.has(step))) {
       try {
         this.#add(lesson, step, code);
@@ -228,8 +250,7 @@ export class Homework {
   #add(lesson: Script, step: number, single: string): string | undefined {
     const source = plain(this.#controller.source) as string;
     const codes = new Map(this.#codes).set(step, single);
-    const inOrder = gradedTasks(lesson).map((task) => codes.get(task.step) ?? "");
-    const code = enterCore(() => joinCodes(inOrder));
+    const code = codeOf(lesson, codes);
     const checked = enterCore(() => checkCode(source, code));
     const failed = checked.find((task) => codes.has(task.step) && task.why_not !== undefined);
     if (!failed) {
@@ -240,16 +261,22 @@ export class Homework {
   }
 
   #state(lesson: Script): Exercise {
+    const key = this.#code === undefined ? undefined : this.#storageKey();
     return {
       handedOut: this.#handedOut ?? "",
       asksNumber: lesson.own_seed === true && this.#number === undefined,
       number: this.#number,
       solvedSteps: [...this.#codes.keys()],
       code: this.#code,
+      isUnstored: key !== undefined && this.#kept.isUnstored(key),
     };
   }
 
-  #reset(handedOut: WorldSource, running: WorldSource, number: string | undefined): void {
+  #reset(
+    handedOut: WorldSource | undefined,
+    running: WorldSource | undefined,
+    number: string | undefined,
+  ): void {
     this.#handedOut = handedOut;
     this.#running = running;
     this.#number = number;

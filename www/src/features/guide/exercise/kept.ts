@@ -2,28 +2,61 @@
 import { readLesson } from "../../../../pkg/raftarium.js";
 import { enterCore } from "../../../base/wasm/load.js";
 import { stored } from "../../../cluster/ui/storage.js";
+import type { Solution } from "./work-file.js";
 
 const KEY = "raftarium.homework";
-/** The number of exercises and student numbers whose solutions are kept. The oldest are dropped. */
-const KEPT_MAX = 40;
 
-interface Kept {
+/** The solutions of one exercise and student number. They make one code to hand in. */
+export interface Kept {
   /** The link to the exercise as it runs, which includes the seed of the student's number, or its JSON if it is too long for a link. */
   readonly exercise: string;
-  /** The index of each solved step, and its code. */
-  readonly codes: readonly (readonly [number, string])[];
+  readonly codes: readonly Solution[];
 }
 
-export function keptCodes(exercise: string): Kept["codes"] {
-  return all().find((kept) => isSame(kept.exercise, exercise))?.codes ?? [];
+export class KeptCodes {
+  /** The solutions that the browser has refused to store. They last as long as the page. */
+  #unstored: readonly Kept[] = [];
+
+  get all(): readonly Kept[] {
+    return merged(inStorage(), this.#unstored);
+  }
+
+  of(exercise: string): Kept["codes"] {
+    return this.all.find((kept) => isSame(kept.exercise, exercise))?.codes ?? [];
+  }
+
+  /** True if a reload would lose a solution of this exercise. */
+  isUnstored(exercise: string): boolean {
+    return this.#unstored.some((kept) => isSame(kept.exercise, exercise));
+  }
+
+  /** Adds solutions to the stored ones, which another tab may have changed. */
+  add(added: readonly Kept[]): void {
+    this.#unstored = merged(this.#unstored, added);
+    if (this.#unstored.length > 0) {
+      stored((storage) => {
+        storage.setItem(KEY, JSON.stringify(this.all));
+        this.#unstored = [];
+      });
+    }
+  }
+
+  /** Erases all solutions, and returns them for `add`. */
+  forget(): readonly Kept[] {
+    const erased = this.all;
+    this.#unstored = [];
+    stored((storage) => storage.removeItem(KEY));
+    return erased;
+  }
 }
 
-/** Adds a solution to the stored ones, which another tab may have changed. */
-export function keepCode(exercise: string, step: number, code: string): void {
-  const codes = [...new Map(keptCodes(exercise)).set(step, code)];
-  const others = all().filter((kept) => !isSame(kept.exercise, exercise));
-  const latest = [...others, { exercise, codes }].slice(-KEPT_MAX);
-  stored((storage) => storage.setItem(KEY, JSON.stringify(latest)));
+/** Returns the solutions of both lists. A newer one replaces the older one for its step. */
+function merged(older: readonly Kept[], newer: readonly Kept[]): readonly Kept[] {
+  return newer.reduce((all, { exercise, codes }) => {
+    const same = all.find((kept) => isSame(kept.exercise, exercise));
+    const both = [...new Map([...(same?.codes ?? []), ...codes])];
+    return [...all.filter((kept) => kept !== same), { exercise, codes: both }];
+  }, older);
 }
 
 /** Another version may write the same exercise as other JSON, for example with a further field. */
@@ -38,7 +71,7 @@ function isSame(one: string, other: string): boolean {
   }
 }
 
-function all(): Kept[] {
+function inStorage(): Kept[] {
   const isIntact = ({ codes }: Kept) => codes.every(Array.isArray);
   return stored((storage) => JSON.parse(storage.getItem(KEY) ?? "[]").filter(isIntact)) ?? [];
 }

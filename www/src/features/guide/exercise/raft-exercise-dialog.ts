@@ -33,6 +33,7 @@ import {
   nameOf,
 } from "./goals.js";
 import { handOut, type Said } from "./hand-out.js";
+import { basisFor, withFixedOffers } from "./handed-out.js";
 import { awaitingDialog, beginPreview } from "./preview.js";
 import { reachOf } from "./reach.js";
 import { badBeginning, beyondReach, doubtOf, trialText, wayOf } from "./solvable.js";
@@ -98,8 +99,12 @@ export class RaftExerciseDialog extends Part {
   #failedTask: string | undefined;
   /** The world that the draft was made from. */
   #made: RunningWorld | undefined;
-  /** The draft without the teacher's input. */
+  /** The draft without the teacher's input, or the one that was handed out. */
   #first!: Draft;
+  /** True if `#first` was handed out, so that the fields no longer follow the run. */
+  #isFixed = false;
+  /** The same, when the dialog was opened. A note that appeared with a press would move the pressed button. */
+  #opensFixed = false;
   #typing!: Typing;
   #beginnings: readonly Beginning[] = [];
   /** True if the edited exercise has instructions of its own, so they must not be regenerated. */
@@ -154,8 +159,9 @@ export class RaftExerciseDialog extends Part {
       onChange: (change) => this.#change(basis, change),
     });
     const verdict = problem === "" && this.#verdict(basis);
+    const text = fileOf(basis, draft);
     const exercise = {
-      text: fileOf(basis, draft),
+      text,
       title: draft.title,
       isWaiting: trial?.isRunning ?? false,
       said: this.said,
@@ -174,11 +180,12 @@ export class RaftExerciseDialog extends Part {
         this.renderRoot.querySelector<HTMLElement>("[name=own_seed]")?.focus();
       },
     };
-    return html`${this.#typing.isFromOtherRun(controller.run) ? this.#clearing() : nothing}${form}
+    return html`${this.#clearing()}${form}
       <div class="verdict">
         <p role="alert">${problem}</p>
         <div role="status" aria-busy=${trial?.isRunning ?? false}>
           <p>${verdict || nothing}</p>
+          ${problem === "" && this.#typing.differsFrom(text) ? html`<p><b>${words.other_exercise}</b></p>` : nothing}
           ${trialText(trial).map((text) => html`<p>${text}</p>`)}
           ${problem === "" && !draft.ownSeed ? html`<p>${this.#failedTask === taskOf(draft) ? words.shared_after_trial : words.shared}</p>` : nothing}
         </div>
@@ -192,8 +199,12 @@ export class RaftExerciseDialog extends Part {
       this.basis = undefined;
       this.#open();
     };
+    const isFromOtherRun = this.#typing.isFromOtherRun(this.controller.run);
+    if (!isFromOtherRun && !this.#opensFixed) {
+      return nothing;
+    }
     return html`<div class="buttons">
-      <p class="muted">${words.from_other_run}</p>
+      <p class="muted">${this.#opensFixed ? words.handed_out : words.from_other_run}</p>
       <button @click=${clear}>${words.clear}</button>
     </div>`;
   }
@@ -244,13 +255,13 @@ export class RaftExerciseDialog extends Part {
   #chosenSeed(): boolean | undefined {
     const { values, choice } = this.#typing;
     const { original, ownSeed } = this.#first;
-    return values.ownSeed ?? (original ? ownSeed : choice?.ownSeed);
+    return values.ownSeed ?? (original || this.#isFixed ? ownSeed : choice?.ownSeed);
   }
 
   #noteHandedOut(basis: Basis): void {
-    this.#typing.noteHandedOut(basis);
-    // A later trial must not make the teacher's file differ from the students' link.
-    this.#typing.choice ??= { run: this.#made, ownSeed: this.draft.ownSeed };
+    this.#first = withFixedOffers(basis, this.draft);
+    this.#isFixed = true;
+    this.#typing.noteHandedOut({ run: this.#made, basis, draft: this.#first });
   }
 
   /** Opens the exercise as a student would see it. */
@@ -259,6 +270,7 @@ export class RaftExerciseDialog extends Part {
     const { run } = controller;
     const typing = this.#typing;
     const hasSolution = doubtOf(basis, this.draft, this.reached.at(-1)) === undefined;
+    typing.noteTried(controller, { run: this.#made, basis, draft: this.draft });
     this.#close();
     this.dispatchEvent(new CustomEvent("raft-learn", { bubbles: true, composed: true }));
     beginPreview(controller, { exercise, hasSolution }, () => typing.follow(run, controller.run));
@@ -300,33 +312,39 @@ export class RaftExerciseDialog extends Part {
     if (!run || !recording || nowUs === undefined) {
       return;
     }
-    const basis = basisOf(recording, nowUs);
+    const present = basisOf(recording, nowUs);
     const isSame =
-      this.basis?.nowUs === basis.nowUs &&
-      JSON.stringify(this.basis.done) === JSON.stringify(basis.done);
+      this.basis?.nowUs === present.nowUs &&
+      JSON.stringify(this.basis.done) === JSON.stringify(present.done);
     if (this.basis && this.#made === controller.run && isSame) {
       // The dialog is reopened at the same moment of the same run, so its results still hold.
       this.#show(this.basis);
       return;
     }
     this.#made = controller.run;
-    const kept = this.#kept(basis);
+    const kept = this.#kept(present);
+    this.#typing = Typing.of(controller, present, kept?.original);
+    const { handedOut } = this.#typing;
+    const fixedBasis = handedOut && basisFor(handedOut, present, run);
+    const fixed = fixedBasis && handedOut.draft;
+    const basis = fixedBasis ?? present;
+    this.#isFixed = fixed !== undefined;
     const name = kept && nameOf(kept.goal)?.name;
     this.#hasOwnText = kept !== undefined && !(name && withGoal(name, kept).say === kept.say);
-    this.draft = kept ?? freshDraft(basis);
+    this.draft = fixed ?? kept ?? freshDraft(basis);
     this.#look(basis);
     const reached = goalNamesFor(this.draft.isByHand).find((name) => this.#isReached(name));
-    if (!kept && reached) {
+    if (!fixed && !kept && reached) {
       this.draft = withGoal(reached, this.draft);
       this.#look(basis);
     }
     this.#first = this.draft;
-    this.#typing = Typing.of(controller, basis, this.#first);
     const { beginning, ...others } = this.#typing.values;
     if (beginning && !liesIn(basis, beginning)) {
       this.#typing.values = others;
     }
-    this.#beginnings = beginningsOf(basis, this.#first, this.#typing.values.beginning, run);
+    const chosen = this.#typing.values.beginning ?? (fixed && valuesOf(fixed).beginning);
+    this.#beginnings = beginningsOf(basis, this.#first, chosen, run);
     this.trial = undefined;
     this.#failedTask = undefined;
     this.basis = basis;
@@ -335,6 +353,7 @@ export class RaftExerciseDialog extends Part {
 
   #show(basis: Basis): void {
     this.said = undefined;
+    this.#opensFixed = this.#isFixed;
     if (this.trial?.isRunning) {
       // Closing the dialog has stopped it.
       this.trial = undefined;
@@ -430,7 +449,9 @@ export class RaftExerciseDialog extends Part {
   /** Makes the draft from the values. Returns the reason why it is not a usable exercise, or an empty string. */
   #apply(basis: Basis, values: Values): string {
     const last = this.draft;
-    const draft = draftWith(values, this.#first);
+    const typed = draftWith(values, this.#first);
+    // Another task may need other offers than the one that was handed out.
+    const draft = taskOf(typed) === taskOf(this.#first) ? typed : { ...typed, offers: undefined };
     const hasOwnText = this.#hasOwnText || this.#typing.values.say !== undefined;
     this.draft = hasOwnText || values.goal === "own" ? draft : withGoal(values.goal, draft);
     if (taskOf(draft) !== taskOf(last)) {

@@ -46,6 +46,11 @@ export const studentStyles = css`
     color: var(--_muted);
     font-size: 0.875rem;
   }
+  .code strong {
+    flex-basis: 100%;
+    color: var(--_danger);
+    font-size: 0.875rem;
+  }
   .work,
   .work p {
     color: var(--_muted);

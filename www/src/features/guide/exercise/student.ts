@@ -149,7 +149,7 @@ export function codeField({ lesson, exercise, solved, phase, at }: GuideState) {
   if (!exercise || exercise.asksNumber) {
     return nothing;
   }
-  const { code, warning, solvedSteps } = exercise;
+  const { code, warning, solvedSteps, isUnstored } = exercise;
   if (solved && warning !== undefined && phase !== "over") {
     return html`<p class="not">${warning}</p>`;
   }
@@ -170,6 +170,7 @@ export function codeField({ lesson, exercise, solved, phase, at }: GuideState) {
     <label>${words.code} <input readonly .value=${code} /></label>
     ${keyed(code, html`<button .textContent=${words.copy} @click=${copy}></button>`)}
     ${whole > 1 ? html`<small>${say(words.code_holds, earned)}</small>` : nothing}
+    ${isUnstored ? html`<strong role="alert">${words.not_stored}</strong>` : nothing}
   </div>`;
 }
 

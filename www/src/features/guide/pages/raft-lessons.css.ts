@@ -79,6 +79,19 @@ export const lessonsStyles = css`
     flex-wrap: wrap;
     gap: 0 0.875rem;
   }
+  .question {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.5rem;
+    margin-block-start: 0.5rem;
+    padding: 0.75rem;
+    border-radius: 8px;
+    background: var(--_tint);
+    color: var(--_ink);
+  }
+  .question p {
+    flex-basis: 100%;
+  }
   a,
   .link,
   .link:hover:not(:disabled) {

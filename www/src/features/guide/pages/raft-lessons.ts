@@ -5,7 +5,7 @@
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
-import { joined, say } from "../../../base/text/say.js";
+import { counted, joined, say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
 import { copyText } from "../../../cluster/ui/clipboard.js";
@@ -17,6 +17,7 @@ import { lossyText } from "../../../model/input/file-text.js";
 import type { State } from "../../../model/state/state.js";
 import { ALL_CHAPTERS } from "../chapters/loading.js";
 import type { GuidedController } from "../controller.js";
+import { saveAllSolutions } from "../exercise/work-file.js";
 import type { CoursePage } from "../guide-state.js";
 import { columnStyles } from "../panel/column.css.js";
 import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "../panel/focus.js";
@@ -30,7 +31,11 @@ import { type Sheet, sheet } from "./sheet.js";
 
 export class RaftLessons extends Part {
   declare controller: GuidedController;
-  static override properties = { said: { state: true }, undoForget: { state: true } };
+  static override properties = {
+    said: { state: true },
+    undoForget: { state: true },
+    asksForget: { state: true },
+  };
   static override readonly draws = ["coursePage", "shipped"] as const;
   static override styles = [shared, columnStyles, pictureStyles, lessonsStyles];
 
@@ -40,6 +45,8 @@ export class RaftLessons extends Part {
   #failure: string | undefined;
   /** Brings back what “Forget” has erased. */
   declare private undoForget: (() => void) | undefined;
+  /** True while “Forget” asks what to do with the codes. */
+  declare private asksForget: boolean;
   #rendered: CoursePage | undefined;
   /**
    * True if the focus was inside the `<raft-cluster>` when the current page (such as the exam) was
@@ -75,6 +82,7 @@ export class RaftLessons extends Part {
       this.#hadFocus = isFocusInCluster(this);
       this.said = undefined;
       this.undoForget = undefined;
+      this.asksForget = false;
     }
   }
 
@@ -136,16 +144,24 @@ export class RaftLessons extends Part {
     return this.controller.guide.school.progress;
   }
 
+  /** The solutions that the browser keeps, for each exercise and student number. */
+  get #codes() {
+    return this.controller.guide.homework.kept?.all ?? [];
+  }
+
   /** Returns the controls that save, open and forget the progress. */
   #keeping() {
     const { isKept, hasSkippedAnswers, hasAdded } = this.#progress;
-    const isEmpty = this.#progress.isEmpty && this.controller.guide.school.work.isEmpty;
+    const codes = this.#codes.length;
+    const isEmpty =
+      this.#progress.isEmpty && this.controller.guide.school.work.isEmpty && codes === 0;
+    const advice = codes > 0 ? words.own_answers_kept_codes : words.own_answers_kept;
     const said = this.said ?? (hasAdded && words.progress_added);
     const hasLinks = this.controller.sharing.base !== undefined;
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.undoForget !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
-      <output>${joined("sentences", [said, hasSkippedAnswers && words.own_answers_kept])}</output>
+      <output>${joined("sentences", [said, hasSkippedAnswers && advice])}</output>
       <p>${isKept ? kept : words.progress_not_kept}</p>
       <p class="links">
         <button class="link" @click=${this.#save}>${words.save}</button>
@@ -154,11 +170,27 @@ export class RaftLessons extends Part {
           ${words.open}
           <input class="unseen" type="file" accept=".json,application/json" @change=${this.#open} />
         </label>
-        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? this.#undo : this.#forget}>
+        <button id="forget" class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? this.#undo : this.#ask}>
           ${canUndo ? words.undo : words.forget}
         </button>
         ${hasAdded ? html`<button class="link" @click=${this.#undo}>${words.undo}</button>` : nothing}
       </p>
+      ${this.asksForget && codes > 0 ? this.#question(codes) : nothing}
+    </div>`;
+  }
+
+  #question(codes: number) {
+    const { school, forgetting } = this.controller.guide;
+    const save = () => {
+      this.said = saveAllSolutions(this.#codes);
+    };
+    const cancel = ({ key }: KeyboardEvent) => key === "Escape" && this.#endQuestion();
+    return html`<div class="question" role="group" aria-labelledby="codes" @keydown=${cancel}>
+      <p id="codes">${counted(words.holds_codes, codes)}</p>
+      <button @click=${save}>${words.save_codes}</button>
+      <button @click=${() => this.#noteForgotten(forgetting.forget(), words.forgotten_codes)}>${words.forget_codes}</button>
+      <button @click=${() => this.#noteForgotten(school.forget(), words.forgotten)}>${words.forget_progress}</button>
+      <button @click=${() => this.#endQuestion()}>${words.cancel}</button>
     </div>`;
   }
 
@@ -184,10 +216,28 @@ export class RaftLessons extends Part {
     }
   };
 
-  readonly #forget = () => {
-    this.undoForget = this.controller.guide.school.forget();
-    this.said = words.forgotten;
+  readonly #ask = async () => {
+    if (this.#codes.length === 0) {
+      this.#noteForgotten(this.controller.guide.forgetting.forget(), words.forgotten);
+      return;
+    }
+    this.asksForget = true;
+    await this.updateComplete;
+    const question = this.renderRoot.querySelector(".question");
+    question?.scrollIntoView({ block: "nearest" });
+    question?.querySelector("button")?.focus();
   };
+
+  #noteForgotten(undo: () => void, said: string): void {
+    this.undoForget = undo;
+    this.said = said;
+    this.#endQuestion();
+  }
+
+  #endQuestion(): void {
+    this.asksForget = false;
+    this.renderRoot.querySelector<HTMLElement>("#forget")?.focus();
+  }
 
   readonly #undo = () => {
     if (this.undoForget) {

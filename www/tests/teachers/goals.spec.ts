@@ -1,0 +1,38 @@
+/** The goals that “Make an exercise” offers need the work that their words describe. */
+import { checkCode } from "../../pkg/raftarium.js";
+import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/draft.js";
+import { goalOf, nameOf } from "../../src/features/guide/exercise/goals.js";
+import { expect, test } from "../cluster.js";
+import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "../laboratory/moves.js";
+import { withLearner } from "../lessons/learner.js";
+
+const TO_ALL = "h1 1>2 2>1 1>3 3>1 1>4 4>1 1>5 5>1";
+
+test(
+  "equal logs count only with a client's entry, except in a saved exercise",
+  withLearner((learner) => {
+    const { controller, guide } = learner;
+    guide.close();
+    const saved = { in_sync: "all" } as const;
+    for (const [moves, isSolved] of [
+      [ELECT_R1, false],
+      [PUT_ANSWERED, false],
+      [FIGURE_8, false],
+      [`${ELECT_R1} p1 0>1 ${TO_ALL} ${TO_ALL}`, true],
+    ] as const) {
+      controller.open("by-hand");
+      for (const move of moves.split(" ")) {
+        makeMove(controller, move);
+      }
+      const { simulation } = learner;
+      const basis = basisOf(simulation.recording(), simulation.nowUs);
+      const scores = [goalOf("in_sync", "x=1"), saved].map((goal) => {
+        const file = fileOf(basis, { ...freshDraft(basis), goal });
+        return checkCode(file, simulation.handIn(file))[0]?.why_not === undefined;
+      });
+      expect(scores, moves).toEqual([isSolved, true]);
+    }
+    // The form shows the saved goal as the teacher's own condition, and so keeps it.
+    expect(nameOf(saved)).toBeUndefined();
+  }),
+);
