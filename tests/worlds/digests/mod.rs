@@ -2,13 +2,16 @@
 //! and in Firefox (`tests/wasm` reads the same table), and in later versions, because a link must show the
 //! world that it was made for.
 //!
-//! A sample of the adversary's runs, which have every kind of fault, is pinned too.
+//! A sample of the adversary's runs, which have every kind of fault, is pinned too. `decisions` pins what no
+//! digest covers.
 //!
 //! A change to the digests changes what seeds mean. If that is intended:
 //!
 //! ```text
 //! UPDATE_PINS=1 cargo test --test worlds -- digests:: flaws::
 //! ```
+
+mod decisions;
 
 use std::fmt::Write as _;
 

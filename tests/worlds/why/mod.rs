@@ -40,7 +40,7 @@ fn decided_in(timeline: &Timeline, event: u64, at_us: u64) -> Vec<Decision> {
     decided.collect()
 }
 
-fn traced(timeline: &Timeline, from_us: u64, to_us: u64) -> Tracing {
+pub(crate) fn traced(timeline: &Timeline, from_us: u64, to_us: u64) -> Tracing {
     let tracing = timeline.trace(timeline.shown(), from_us, to_us);
     let mut tracing = tracing.expect("it is shown");
     while !tracing.advance(timeline, 10_000).done {}
@@ -48,7 +48,7 @@ fn traced(timeline: &Timeline, from_us: u64, to_us: u64) -> Tracing {
 }
 
 /// Returns every question that can be asked about a world.
-fn questions(world: &World) -> Vec<Question> {
+pub(crate) fn questions(world: &World) -> Vec<Question> {
     let mut all = vec![Question::Change {}, Question::Cluster {}];
     let view = world.view();
     for replica in &view.replicas {
