@@ -1,8 +1,10 @@
 //! Flaws: rules of Raft that can be broken on purpose.
 //!
 //! A checker that has never found a bug proves nothing, and the best way to learn a rule is to remove it and
-//! watch. So each flaw is one line next to its rule, and is off unless a scenario or an action turns it on. A
-//! cluster with a flaw is labelled as flawed wherever it is shown.
+//! watch. A flaw is off unless a scenario or an action turns it on, and a cluster with a flaw is labelled as flawed
+//! wherever it is shown.
+//!
+//! This module names and describes the flaws. `protocol/flaws` has their code, or says where it is.
 
 use raftarium_sentence::{Template, Text, template};
 use serde::{Deserialize, Serialize};

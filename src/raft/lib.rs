@@ -142,8 +142,6 @@
 #![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
-#[doc(hidden)]
-pub mod directed;
 mod directory;
 pub mod flaw;
 pub mod kv;

@@ -1,8 +1,8 @@
 //! Variants: changes to the protocol other than the [flaws](crate::flaw).
 //!
-//! Like a flaw, a variant is a line beside its rule, and is off unless a run asks for it. Unlike a flaw, it may be
-//! correct, and it is fixed when the run starts. Files and links refer to a variant by its name, so neither the name
-//! nor the behaviour may change later.
+//! Like a flaw, a variant is off unless a run asks for it, and `protocol/flaws` has its code or says where that is.
+//! Unlike a flaw, it may be correct, and it is fixed when the run starts. Files and links refer to a variant by its
+//! name, so neither the name nor the behaviour may change later.
 
 use raftarium_sentence::{Template, Text, template};
 

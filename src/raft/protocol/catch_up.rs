@@ -257,7 +257,7 @@ impl AheadPeers {
         if self.matches(from, core).is_some_and(|known| last <= known) {
             return;
         }
-        if rules::decide_match(log, prev_log, None) != MatchDecision::Matched {
+        if rules::decide_match(log, prev_log) != MatchDecision::Matched {
             return self.probe_before(from, prev_log, core, effects);
         }
         if has_been_led(role, core, last) {
@@ -266,7 +266,7 @@ impl AheadPeers {
 
         // Check which of this replica's entries the merge would discard. The module's documentation explains
         // when that is safe, and why catching up terminates.
-        let discards_after = rules::merge(log, entries, None).truncate_after;
+        let discards_after = rules::merge(log, entries).truncate_after;
         if discards_after.is_some_and(|after| after < core.commit_index) {
             // The peer's entries conflict with committed ones, which a leader of a later term must have
             // written. So stop fetching from this peer.

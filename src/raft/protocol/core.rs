@@ -5,8 +5,9 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::decisions::{CompactDecision, CorrectDecision};
+use super::decisions::CompactDecision;
 use super::effects::Effects;
+use super::flaws::{self, assert_unless_flawed};
 use super::forwarded::Forwarded;
 use super::incoming::IncomingSnapshot;
 use super::rules;
@@ -30,6 +31,8 @@ pub(super) struct Core {
     pub(super) flaws: Flaws,
     /// The match indexes of an earlier leadership. Only [`Variant::KeepsMatchIndex`] keeps any.
     pub(super) stale_matches: Vec<(ReplicaId, LogIndex)>,
+    /// The last index that the replica may send as a leader, while a story directs it. Otherwise `None`.
+    pub(super) sends_up_to: Option<LogIndex>,
     /// The contents of the disk, once all requested writes have finished.
     pub(super) durable: Durable,
     /// The base configuration, and then those in the log after it. The base is the snapshot's configuration,
@@ -72,6 +75,7 @@ impl Core {
             promised: durable.promised_ticks,
             flaws: Variant::fixes().fold(config.settings.flaw.into(), Flaws::with_variant),
             stale_matches: Vec::new(),
+            sends_up_to: None,
             config,
             durable,
             elapsed: 0,
@@ -105,26 +109,25 @@ impl Core {
         self.flaws.has_variant(variant)
     }
 
-    /// Asserts the invariants that hold at every change of role. Does nothing if the replica ever had a flaw,
-    /// so that the checkers report the damage instead.
+    /// Asserts the invariants that hold at every change of role.
     pub(super) fn assert_sound(&self) {
-        if self.flaws.any_ever() {
-            return;
-        }
         let (term, log) = (self.durable.term, &self.durable.log);
-        assert!(
+        assert_unless_flawed!(
+            self,
             self.commit_index <= log.last_index(),
             "the log ends at {}, before the commit index {}",
             log.last_index(),
             self.commit_index
         );
-        assert!(
+        assert_unless_flawed!(
+            self,
             self.commit_index >= log.base().index,
             "the log was compacted up to {}, beyond the commit index {}",
             log.base().index,
             self.commit_index
         );
-        assert!(
+        assert_unless_flawed!(
+            self,
             log.last().term <= term,
             "the log's end {} is of a later term than {term}",
             log.last()
@@ -191,11 +194,9 @@ impl Core {
             "the term {term} is older than {}",
             before.term
         );
-        assert!(
-            term > before.term
-                || before.voted_for.is_none()
-                || before.voted_for == voted_for
-                || self.flaws.any_ever(), // flaw
+        assert_unless_flawed!(
+            self,
+            term > before.term || before.voted_for.is_none() || before.voted_for == voted_for,
             "the vote of term {term} was given already"
         );
         if term != before.term {
@@ -240,13 +241,8 @@ impl Core {
     /// Adds entries that overlap the log. Skips those that the log already has, and truncates it at the first
     /// conflict.
     fn merge(&mut self, entries: &Entries, effects: &mut Effects) {
-        let decide = |flaws: Flaws| rules::merge(&self.durable.log, entries, flaws);
-        let merge = decide(self.flaws);
-        if self.flaws.any_ever() {
-            effects.note_culprits(self.flaws, CorrectDecision::Otherwise {}, &|it| {
-                decide(it) == merge
-            });
-        }
+        let merge = rules::merge(&self.durable.log, entries);
+        let merge = flaws::merge(self, entries, merge, effects);
         if let Some(index) = merge.truncate_after {
             self.write_truncation(index, effects);
         }
@@ -277,8 +273,9 @@ impl Core {
     /// Removes the entries after index `after` from the durable log, and rolls back the configurations among
     /// them (§6).
     fn write_truncation(&mut self, after: LogIndex, effects: &mut Effects) {
-        assert!(
-            after >= self.commit_index || self.flaws.any_ever(), // flaw
+        assert_unless_flawed!(
+            self,
+            after >= self.commit_index,
             "a committed entry is never taken away"
         );
         self.durable.log.truncate_after(after);
@@ -307,13 +304,7 @@ impl Core {
         self.durable.replace_snapshot(snapshot.clone());
         effects.write.snapshot = Some(snapshot);
         self.compact_log(through, effects);
-        if self.breaks(Flaw::SnapshotDropsTail) {
-            if self.durable.log.last_index() > base.index {
-                effects.note_flaw(Flaw::SnapshotDropsTail); // flaw
-            }
-            self.durable.log.truncate_after(base.index); // flaw
-            effects.write.truncate_after = Some(base.index); // flaw
-        }
+        flaws::after_snapshot(self, base.index, effects);
         self.memberships = vec![base];
         self.find_memberships(self.memberships[0].index);
     }
@@ -365,12 +356,7 @@ impl Core {
     pub(super) fn commit_to(&mut self, to: LogIndex, effects: &mut Effects) -> Range<LogIndex> {
         // A delayed message or a new leader may carry a lower commit index. Committed entries stay committed.
         if to <= self.commit_index {
-            if self.breaks(Flaw::CommitGoesBack) {
-                if to < self.commit_index {
-                    effects.note_flaw(Flaw::CommitGoesBack); // flaw
-                }
-                self.commit_index = to; // flaw
-            }
+            flaws::after_old_commit(self, to, effects);
             return Range::default();
         }
         // With a flaw, the log may lack some of the committed entries.

@@ -14,7 +14,7 @@ use super::types::ids::{LogIndex, ReplicaId};
 use super::types::membership::Membership;
 use super::types::message::Message;
 use super::types::news::{ChangeEnd, ProposalNews};
-use crate::flaw::{Flaw, Flaws};
+use crate::flaw::Flaw;
 
 /// An event that happens to a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,27 +132,6 @@ impl Effects {
     /// behaviour.
     pub(super) fn note_flaw(&mut self, flaw: Flaw) {
         self.note_broken(flaw, CorrectDecision::Otherwise {});
-    }
-
-    /// Records which of the active `flaws` caused a wrong decision, together with the `correct` one. `stays`
-    /// returns true if the decision is the same under a given set of flaws. The flaws are removed one by one,
-    /// and each whose removal would change the decision is recorded.
-    pub(super) fn note_culprits(
-        &mut self,
-        mut flaws: Flaws,
-        correct: CorrectDecision,
-        stays: &dyn Fn(Flaws) -> bool,
-    ) {
-        if stays(Flaws::NONE) {
-            return;
-        }
-        for flaw in flaws.broken() {
-            if stays(flaws.without(flaw)) {
-                flaws = flaws.without(flaw);
-            } else {
-                self.note_broken(flaw, correct);
-            }
-        }
     }
 
     /// Clears all effects, but keeps the allocated memory.

@@ -1,15 +1,16 @@
 //! Leader election (§5.2) with the election restriction (§5.4.1), pre-vote (thesis §9.6), and ignoring vote
 //! requests while a leader is alive (thesis §4.2.3).
 
-use super::decisions::{CorrectDecision, Decision, ElectionDecision, VoteDecision};
+use super::decisions::{Decision, ElectionDecision, VoteDecision};
 use super::effects::Effects;
+use super::flaws;
 use super::leader::Leader;
 use super::replica::Replica;
 use super::role::Role;
-use super::rules::{self, Candidacy, Voter};
+use super::rules::{self, Candidacy, VoteRequest, Voter};
 use super::types::ids::{Position, ReplicaId, Term};
 use super::types::message::{Body, VotePurpose};
-use crate::flaw::{Flaw, Flaws};
+use crate::flaw::Flaw;
 
 impl Replica {
     /// Decides whether to start an election, given that a lease promise binds the replica for `promised` more
@@ -167,16 +168,19 @@ impl Replica {
         effects: &mut Effects,
     ) {
         let core = &mut self.core;
-        let decide = |flaws| {
-            let voter = Voter {
-                term: core.durable.term,
-                voted_for: core.durable.voted_for,
-                last_log: core.durable.log.last(),
-                flaws,
-            };
-            rules::decide_vote(&voter, candidate, term, last_log, purpose)
+        let voter = Voter {
+            term: core.durable.term,
+            voted_for: core.durable.voted_for,
+            last_log: core.durable.log.last(),
         };
-        let decision = decide(core.flaws);
+        let request = VoteRequest {
+            candidate,
+            term,
+            last_log,
+            purpose,
+        };
+        let decision = rules::decide_vote(&voter, &request);
+        let decision = flaws::vote(core, &voter, &request, decision);
         effects.decisions.push(Decision::Vote {
             candidate,
             term,
@@ -184,31 +188,14 @@ impl Replica {
             decision,
         });
 
-        if core.flaws.any_ever() {
-            let correct = CorrectDecision::Vote(decide(Flaws::NONE));
-            effects.note_culprits(core.flaws, correct, &|it| decide(it) == decision);
-        }
-
         let granted = decision == VoteDecision::Granted;
         let pre_vote = purpose == VotePurpose::PreVote;
-        if pre_vote && core.breaks(Flaw::PreVoteResetsTimer) {
-            core.reset_election_timer(); // flaw
-            effects.note_flaw(Flaw::PreVoteResetsTimer); // flaw
-        }
-        if !granted && !pre_vote && core.breaks(Flaw::RefusalResetsTimer) {
-            core.reset_election_timer(); // flaw
-            effects.note_flaw(Flaw::RefusalResetsTimer); // flaw
-        }
         // Persist the vote before the answer is sent, or a restart would allow a second vote in this term. A
         // pre-vote is not binding, so it is not persisted. Only a granted vote resets the election timer:
         // otherwise a candidate that can't win could keep the others from ever starting an election.
         if granted && !pre_vote {
             if core.durable.voted_for.is_none() {
                 core.write_vote(core.durable.term, Some(candidate), effects);
-                if core.breaks(Flaw::VoteNotPersisted) {
-                    effects.write.vote = None; // flaw
-                    effects.note_flaw(Flaw::VoteNotPersisted); // flaw
-                }
             }
             core.reset_election_timer();
         }
@@ -220,6 +207,7 @@ impl Replica {
             behind: last_log < core.durable.log.last(),
         };
         core.send(candidate, vote, effects);
+        flaws::after_vote(core, &voter, &request, effects);
     }
 
     /// Handles an answer to a vote request of the current term.
@@ -254,10 +242,8 @@ impl Replica {
                     self.start_election(term, false, effects);
                 }
             }
-            Role::Candidate(it) => {
-                let membership = self.core.membership();
-                let wins = |flaws| membership.is_quorum_by(flaws, |id| it.votes.contains(&id));
-                effects.note_culprits(self.core.flaws, CorrectDecision::Otherwise {}, &wins); // flaw
+            Role::Candidate(winner) => {
+                flaws::blame_election(&self.core, winner, effects);
                 self.role.become_leader(&mut self.core);
                 self.as_leader(effects, Leader::take_office);
             }

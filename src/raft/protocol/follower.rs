@@ -3,14 +3,15 @@
 //! When these functions are called, `receive` has already made the replica a follower of that leader.
 
 use super::core::Core;
-use super::decisions::{CorrectDecision, Decision, MatchDecision};
+use super::decisions::{Decision, MatchDecision};
 use super::effects::Effects;
+use super::flaws;
 use super::incoming::{Chunk, IncomingSnapshot, Received};
 use super::rules;
 use super::types::entries::Entries;
 use super::types::ids::{LogIndex, Position, ReplicaId};
 use super::types::message::Body;
-use crate::flaw::{Flaw, Flaws};
+use crate::flaw::Flaw;
 
 /// The state that only a follower has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,12 +44,8 @@ pub(super) fn on_append_entries(
     // Give the lease promise even if the entries are rejected, because the promise concerns who leads, not
     // the log.
     let promised_ticks = core.promise(effects);
-    let decide = |flaws: Flaws| rules::decide_match(&core.durable.log, prev_log, flaws);
-    let decision = decide(core.flaws);
-    if core.flaws.any_ever() {
-        let correct = CorrectDecision::Match(decide(Flaws::NONE));
-        effects.note_culprits(core.flaws, correct, &|it| decide(it) == decision);
-    }
+    let decision = rules::decide_match(&core.durable.log, prev_log);
+    let decision = flaws::log_match(core, prev_log, decision, effects);
     let (conflict_term, conflict_index) = match decision {
         MatchDecision::Matched => {
             // Acknowledge only up to this message's last entry. The follower's log may continue beyond that
@@ -71,13 +68,7 @@ pub(super) fn on_append_entries(
             term, first_index, ..
         } => (Some(term), first_index),
     };
-    if core.breaks(Flaw::AppliesUnmatched) {
-        let to = leader_commit.min(core.durable.log.last_index());
-        if to > core.commit_index {
-            effects.note_flaw(Flaw::AppliesUnmatched); // flaw
-        }
-        core.commit_to(to, effects); // flaw
-    }
+    flaws::after_mismatch(core, leader_commit, effects);
     // The hint lets the leader skip a whole term at once (§5.3, end).
     effects.decisions.push(Decision::Match { leader, decision });
     let answer = Body::AppendRejected {

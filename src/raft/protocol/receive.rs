@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::catch_up::{self, Fetched};
 use super::decisions::{Decision, OlderTermDecision};
 use super::effects::{Effects, ReadReady};
+use super::flaws;
 use super::follower::{self, Append};
 use super::incoming::Chunk;
 use super::leader::answer::{Answer, Rejection};
@@ -14,7 +15,6 @@ use super::role::Role;
 use super::rules;
 use super::types::ids::ReplicaId;
 use super::types::message::{Body, Message};
-use crate::flaw::Flaw;
 use crate::variant::Variant;
 
 impl Replica {
@@ -63,39 +63,18 @@ impl Replica {
         if let &Body::RequestVote { last_log, purpose } = body {
             return self.on_request_vote(from, term, last_log, purpose, effects);
         }
-        let leading = self.leadership().is_some();
-        let decision = rules::decide_older_term(body, leading, self.log(), self.core.flaws);
+        let decision = rules::decide_older_term(body);
+        let decision = flaws::older_term(self, body, decision);
         effects.decisions.push(Decision::OlderTerm {
             from,
             term,
             current: self.term(),
             decision,
         });
-        match (decision, body) {
-            (OlderTermDecision::Rejected, _) => self.core.send(from, Body::AppendStale, effects),
-            (OlderTermDecision::Ignored, _) => {}
-            // The sender does not become this replica's leader.
-            (
-                OlderTermDecision::Taken,
-                &Body::AppendEntries {
-                    prev_log,
-                    ref entries,
-                    leader_commit,
-                    round,
-                },
-            ) => {
-                let append = Append {
-                    prev_log,
-                    entries,
-                    leader_commit,
-                    round,
-                };
-                follower::on_append_entries(&mut self.core, from, &append, effects); // variant
-            }
-            (OlderTermDecision::Taken, _) => {
-                effects.note_flaw(Flaw::CountsOldAnswers); // flaw
-                self.receive_in_term(from, body, effects); // flaw
-            }
+        match decision {
+            OlderTermDecision::Rejected => self.core.send(from, Body::AppendStale, effects),
+            OlderTermDecision::Ignored => {}
+            OlderTermDecision::Taken => flaws::take_older_term(self, from, body, effects),
         }
     }
 
@@ -104,7 +83,7 @@ impl Replica {
         clippy::too_many_lines,
         reason = "one arm for each kind of message, and each only hands it on"
     )]
-    fn receive_in_term(&mut self, from: ReplicaId, body: &Body, effects: &mut Effects) {
+    pub(super) fn receive_in_term(&mut self, from: ReplicaId, body: &Body, effects: &mut Effects) {
         let answer = |round, promised_ticks| Answer {
             from,
             round,

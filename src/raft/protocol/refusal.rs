@@ -289,7 +289,7 @@ impl Receiver<'_> {
         }
         let log = &self.durable.log;
         let prefix_conflicts = matches!(
-            rules::decide_match(log, prev_log, None),
+            rules::decide_match(log, prev_log),
             MatchDecision::Conflict { .. }
         );
         // The term of the last compacted entry is still known, so check it too.
@@ -301,7 +301,7 @@ impl Receiver<'_> {
         } else if base_conflicts {
             Some(base.index)
         } else {
-            rules::merge(log, entries, None)
+            rules::merge(log, entries)
                 .truncate_after
                 .map(LogIndex::next)
         };

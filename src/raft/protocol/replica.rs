@@ -23,6 +23,7 @@ use super::types::news::ChangeStage;
 use super::types::start::{self, StartError};
 use crate::flaw::Flaws;
 use crate::rng::Pcg32;
+use crate::variant::Variant;
 
 /// One replica of a Raft cluster: a deterministic state machine that takes inputs and returns the effects to
 /// perform. See the overview of the [package](crate).
@@ -105,6 +106,13 @@ impl Replica {
     /// [the fixes](crate#how-this-code-is-used) turns them off.
     pub fn set_flaws(&mut self, flaws: Flaws) {
         self.core.flaws = flaws;
+    }
+
+    /// Lets a story direct the replica: as a leader, it then only probes, and sends no entry after `last_index`.
+    /// With `None`, the replica is an ordinary one again.
+    #[doc(hidden)]
+    pub fn send_up_to(&mut self, last_index: Option<LogIndex>) {
+        self.core.sends_up_to = last_index;
     }
 
     // Accessors and queries.
@@ -320,6 +328,9 @@ impl Replica {
         core.promised = core.promised.saturating_sub(1);
         let waits = core.elapsed < core.timeout;
         match &self.role {
+            Role::Leader(_) if core.uses(Variant::StopsTimers) => {
+                self.as_leader(effects, Leader::tick_with_stopped_timers); // variant
+            }
             Role::Leader(_) => self.as_leader(effects, Leader::tick),
             Role::PreCandidate(_) | Role::Candidate(_) if waits => {
                 // A request or a vote may have been lost, so repeat the request to the voters that have not

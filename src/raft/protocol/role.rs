@@ -4,11 +4,11 @@
 use super::candidate::Candidate;
 use super::core::Core;
 use super::effects::Effects;
+use super::flaws::{self, assert_unless_flawed};
 use super::follower::Follower;
 use super::leader::Leader;
 use super::types::ids::{ReplicaId, Term};
 use super::types::message::VotePurpose;
-use crate::flaw::Flaw;
 
 /// The role of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,15 +56,12 @@ impl Role {
             "nobody leads before the first election"
         );
         core.assert_sound();
-        if core.breaks(Flaw::VoteForgotten) && core.durable.voted_for.is_some() {
-            core.write_vote(core.durable.term, None, effects); // flaw
-            effects.note_flaw(Flaw::VoteForgotten); // flaw
-        }
         let before = std::mem::replace(self, Self::Follower(Follower { leader }));
         if let Self::Leader(before) = before {
             before.leave_office(core, effects);
             core.reset_election_timer();
         }
+        flaws::after_follow(core, effects);
     }
 
     /// Adopts a higher term, as a follower that has not voted and knows no leader yet (§5.1).
@@ -118,8 +115,9 @@ impl Role {
         assert!(candidate.has_won(core), "a leader has a quorum of votes");
         core.assert_sound();
         let (last, term) = (core.durable.log.last(), core.durable.term);
-        assert!(
-            last.term < term || core.flaws.any_ever(), // flaw
+        assert_unless_flawed!(
+            core,
+            last.term < term,
             "term {term} has a leader already, who wrote entry {last}"
         );
         *self = Self::Leader(Leader::new(core));

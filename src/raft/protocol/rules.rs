@@ -4,19 +4,21 @@
 //! The rules need no replica, so another implementation can be checked against them, rule by rule:
 //!
 //! ```
-//! use raftarium_raft::flaw::Flaws;
-//! use raftarium_raft::rules::{Voter, decide_vote};
+//! use raftarium_raft::rules::{VoteRequest, Voter, decide_vote};
 //! use raftarium_raft::{LogIndex, Position, ReplicaId, Term, VoteDecision, VotePurpose};
 //!
 //! let at = |term, index| Position { term: Term(term), index: LogIndex(index) };
-//! let voter = Voter { term: Term(4), voted_for: None, last_log: at(3, 9), flaws: Flaws::NONE };
+//! let voter = Voter { term: Term(4), voted_for: None, last_log: at(3, 9) };
+//! let request = VoteRequest {
+//!     candidate: ReplicaId(2),
+//!     term: Term(4),
+//!     last_log: at(2, 70),
+//!     purpose: VotePurpose::Election,
+//! };
 //! // The longer log is the older one (§5.4.1).
-//! let decision = decide_vote(&voter, ReplicaId(2), Term(4), at(2, 70), VotePurpose::Election);
+//! let decision = decide_vote(&voter, &request);
 //! assert_eq!(decision, VoteDecision::LogOutOfDate { ours: at(3, 9), theirs: at(2, 70) });
 //! ```
-//!
-//! `flaws` are rules that are broken on purpose (see [`crate::flaw`]); with `None` each rule is as in the
-//! paper. A line that only a flaw needs ends with `// flaw`.
 
 use super::decisions::{
     CommitDecision, ElectionDecision, MatchDecision, OlderTermDecision, VoteDecision,
@@ -25,8 +27,6 @@ use super::types::entries::Entries;
 use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::log::Log;
 use super::types::message::{Body, VotePurpose};
-use crate::flaw::{Flaw, Flaws};
-use crate::variant::Variant;
 
 /// The change that a matching `AppendEntries` makes to the log (Figure 2, receiver's rules 3 and 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,28 +48,24 @@ pub struct Voter {
     pub voted_for: Option<ReplicaId>,
     /// The end of the voter's log.
     pub last_log: Position,
-    /// The voter's flaws and variants.
-    pub flaws: Flaws,
 }
 
-/// Decides what to do with a message from an older term (§5.1). `leading` is true if the receiver is the
-/// leader, and `log` is the receiver's log.
-pub fn decide_older_term(
-    body: &Body,
-    leading: bool,
-    log: &Log,
-    flaws: impl Into<Flaws>,
-) -> OlderTermDecision {
-    let flaws = flaws.into();
-    let accepts = flaws.has_variant(Variant::AcceptsOlderTerm) && !leading; // variant
-    let counts = flaws.has(Flaw::CountsOldAnswers); // flaw
-    let counts_up_to = |index| counts && index <= log.last_index(); // flaw
-    match *body {
-        Body::AppendEntries { .. } if accepts => OlderTermDecision::Taken, // variant
-        Body::Vote { .. } if counts => OlderTermDecision::Taken,           // flaw
-        Body::AppendAccepted { match_index, .. } if counts_up_to(match_index) => {
-            OlderTermDecision::Taken // flaw
-        }
+/// A candidate's request for a vote (Figure 2, `RequestVote`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct VoteRequest {
+    /// The candidate (`candidateId`).
+    pub candidate: ReplicaId,
+    /// The candidate's term.
+    pub term: Term,
+    /// The end of the candidate's log (`lastLogIndex` and `lastLogTerm`).
+    pub last_log: Position,
+    /// The kind of vote that the candidate asks for.
+    pub purpose: VotePurpose,
+}
+
+/// Decides what to do with a message from an older term (§5.1).
+pub fn decide_older_term(body: &Body) -> OlderTermDecision {
+    match body {
         // A deposed leader or an outdated candidate learns the new term from the reply, and steps down.
         Body::RequestVote { .. }
         | Body::AppendEntries { .. }
@@ -83,41 +79,29 @@ pub fn decide_older_term(
 /// Decides whether to vote for a candidate. A replica has one vote per term, first come first served (§5.2),
 /// and votes only for a candidate whose log is at least as up to date as its own (§5.4.1). A pre-vote
 /// concerns the next term, in which no replica has voted yet (thesis §9.6).
-pub fn decide_vote(
-    voter: &Voter,
-    candidate: ReplicaId,
-    candidate_term: Term,
-    theirs: Position,
-    purpose: VotePurpose,
-) -> VoteDecision {
+pub fn decide_vote(voter: &Voter, request: &VoteRequest) -> VoteDecision {
     // Refuse a candidate of an older term. The voter no longer knows how it voted in that term, so this could
     // be a second vote.
-    if candidate_term < voter.term {
+    if request.term < voter.term {
         return VoteDecision::OlderTerm {
             current: voter.term,
         };
     }
     // Any two majorities share a voter, so with one vote per replica a term has at most one leader. The same
     // candidate may get the vote again, because the first answer may have been lost.
-    let other = voter.voted_for.filter(|&voted| voted != candidate);
-    let other = other.filter(|_| !voter.flaws.has(Flaw::VotesTwice)); // flaw
-    if let Some(candidate) = other
-        && purpose != VotePurpose::PreVote
+    if let Some(candidate) = voter.voted_for
+        && candidate != request.candidate
+        && request.purpose != VotePurpose::PreVote
     {
         return VoteDecision::AlreadyVoted { candidate };
     }
     // A committed entry is on a majority, so every winner needs the vote of a replica that holds it. That
     // replica refuses here, unless the candidate holds the entry too. The last term counts before the length,
     // because a long log may be full of a deposed leader's uncommitted entries.
-    let is_behind = theirs < voter.last_log;
-    let is_behind = is_behind && !voter.flaws.has(Flaw::IgnoresOlderLog); // flaw
-    let by_length = voter.flaws.has_variant(Variant::LongestLogWins); // variant
-    let is_shorter = theirs.index < voter.last_log.index; // variant
-    let is_behind = if by_length { is_shorter } else { is_behind }; // variant
-    if is_behind {
+    if request.last_log < voter.last_log {
         return VoteDecision::LogOutOfDate {
             ours: voter.last_log,
-            theirs,
+            theirs: request.last_log,
         };
     }
     VoteDecision::Granted
@@ -126,7 +110,7 @@ pub fn decide_vote(
 /// Performs the consistency check of `AppendEntries` (§5.3). A position before the last compacted entry
 /// always matches, because compacted entries are committed, and so the leader has them too (§5.4). The term
 /// of the last compacted entry is still known, and is compared.
-pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> MatchDecision {
+pub fn decide_match(log: &Log, prev_log: Position) -> MatchDecision {
     if prev_log.index < log.base().index {
         return MatchDecision::Matched;
     }
@@ -138,8 +122,7 @@ pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> M
     };
     // One comparison covers all earlier entries: a leader writes one entry per index in its term, and every
     // replica that accepted that entry had passed this same check (Log Matching).
-    let unchecked = flaws.into().has(Flaw::NoMatchCheck); // flaw
-    if term == prev_log.term || unchecked {
+    if term == prev_log.term {
         return MatchDecision::Matched;
     }
     MatchDecision::Conflict {
@@ -153,26 +136,19 @@ pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> M
 
 /// Decides how received entries change the log (Figure 2, `AppendEntries` rules 3 and 4). The log is
 /// truncated only at an entry that conflicts: one with the same index and a different term.
-pub fn merge(log: &Log, entries: &Entries, flaws: impl Into<Flaws>) -> Merge {
-    let flaws = flaws.into();
-    let keeps_conflicts = flaws.has(Flaw::KeepsConflicts); // flaw
+pub fn merge(log: &Log, entries: &Entries) -> Merge {
     // Cutting the log at `prevLogIndex` would be simpler, and wrong: a delayed, shorter message would remove
     // entries that this follower has confirmed since, and that the leader has counted.
     let known = entries
         .iter()
         .take_while(|entry| {
-            entry.index <= log.base().index
-                || log.term_at(entry.index) == Some(entry.term)
-                || keeps_conflicts && entry.index <= log.last_index() // flaw
+            entry.index <= log.base().index || log.term_at(entry.index) == Some(entry.term)
         })
         .count();
-    let mut truncate_after = entries
+    let truncate_after = entries
         .get(known)
         .filter(|first| first.index <= log.last_index())
         .map(|first| first.index.previous());
-    if flaws.has(Flaw::StaleAppendTruncates) && known == entries.len() {
-        truncate_after = entries.last().map(|last| last.index); // flaw
-    }
     Merge {
         truncate_after,
         known,
@@ -188,25 +164,18 @@ pub fn decide_commit(
     log: &Log,
     current: Term,
     commit_index: LogIndex,
-    flaws: impl Into<Flaws>,
 ) -> CommitDecision {
     if to <= commit_index {
         return CommitDecision::NoQuorum {
             index: commit_index.next(),
         };
     }
-    let flaws = flaws.into();
-    // Terms never decrease along a log, so a loop that goes up meets an older term at its first entry or not at all.
-    let stops = flaws.has_variant(Variant::CommitStopsAtOlderTerm) // variant
-        && log.term_at(commit_index.next()) != Some(current);
-    let to = if stops { commit_index.next() } else { to };
+    // ANCHOR: commit
     let term = log.term_at(to).unwrap_or_default();
     // A majority of copies does not protect an older entry: a candidate whose log ends in a later term can still
     // win their votes, and overwrite it (Figure 8). Once that majority holds an entry of the current term, no
     // such candidate wins, and all entries before it are safe too.
-    let counts_older = flaws.has(Flaw::CommitsOlderTerm); // flaw
-    // ANCHOR: commit
-    if term != current && !counts_older {
+    if term != current {
         return CommitDecision::OlderTerm {
             index: to,
             term,
@@ -322,7 +291,7 @@ mod tests {
                 index: LogIndex(index),
                 term: Term(term),
             };
-            decide_match(&log, prev_log, None)
+            decide_match(&log, prev_log)
         };
         assert_eq!(decided(1, 9), MatchDecision::Matched);
         assert_eq!(decided(2, 1), MatchDecision::Matched);

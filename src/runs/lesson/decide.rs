@@ -3,7 +3,7 @@
 //! A lesson names only the message. The [rules] that every replica runs give the correct answer, so a lesson can't
 //! teach something that the protocol does not do.
 
-use raftarium_raft::flaw::{Flaw, Flaws};
+use raftarium_raft::flaw::Flaw;
 use raftarium_raft::{
     Body, CommitDecision, LogIndex, MatchDecision, Position, Replica, ReplicaId, Term,
     VoteDecision, VotePurpose, rules,
@@ -137,7 +137,7 @@ fn rule_on(world: &World, incoming: Incoming) -> Result<Ruling, &'static str> {
                 prev_log,
                 entries: message.entries.len(),
                 ours: replica.log().last(),
-                decision: rules::decide_match(replica.log(), prev_log, None),
+                decision: rules::decide_match(replica.log(), prev_log),
             }
         }
         BodyView::Raft(Body::AppendAccepted { match_index, .. }) if term == replica.term() => {
@@ -166,13 +166,18 @@ fn vote(replica: &Replica, candidate: ReplicaId, term: Term, theirs: Position) -
         term: replica.term().max(term),
         voted_for: replica.voted_for().filter(|_| term <= replica.term()),
         last_log: replica.log().last(),
-        flaws: Flaws::NONE,
+    };
+    let request = rules::VoteRequest {
+        candidate,
+        term,
+        last_log: theirs,
+        purpose: VotePurpose::Election,
     };
     RuleCase::Vote {
         theirs,
         ours: voter.last_log,
         voted_for: replica.voted_for(),
-        decision: rules::decide_vote(&voter, candidate, term, theirs, VotePurpose::Election),
+        decision: rules::decide_vote(&voter, &request),
     }
 }
 
@@ -206,7 +211,7 @@ fn commit(
         entry: Position { term, index },
         holders: voters.filter(|&replica| holds(replica)).collect(),
         voters: membership.voters.len(),
-        decision: rules::decide_commit(agreed, log, leader.term(), leader.commit_index(), None),
+        decision: rules::decide_commit(agreed, log, leader.term(), leader.commit_index()),
     })
 }
 

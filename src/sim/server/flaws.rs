@@ -3,6 +3,7 @@
 use raftarium_raft::flaw::{Flaw, Flaws};
 
 use super::Server;
+use crate::directed;
 use crate::scenario::RuleName;
 
 impl Server {
@@ -12,9 +13,16 @@ impl Server {
 
     pub(super) fn set_flaws(&mut self, flaws: Flaws) {
         self.flaws = flaws;
+        self.pass_on_rules();
+    }
+
+    /// Passes the flaws and variants to the replica and its store, and a story's limit on sending to the replica.
+    pub(super) fn pass_on_rules(&mut self) {
         if let Some(volatile) = &mut self.volatile {
-            volatile.replica.set_flaws(flaws);
-            volatile.store.set_flaws(flaws);
+            volatile.store.set_flaws(self.flaws);
+            volatile.replica.set_flaws(self.flaws);
+            let last_index = directed::last_index(&self.protocol, self.flaws);
+            volatile.replica.send_up_to(last_index);
         }
     }
 

@@ -243,7 +243,7 @@ fn acknowledged(leader: &Replica, follower: ReplicaId) -> Option<LogIndex> {
     Some(leader.leadership()?.followers.get(follower)?.match_index)
 }
 
-/// Predicts the receiver's decision by evaluating Raft's rules on its state, without stepping the replica.
+/// Predicts the receiver's decision by evaluating the rules with its flaws, without stepping the replica.
 /// Only a vote request, a message from an older term, or an `AppendEntries` that would be rejected because the
 /// logs do not match, yields a decision.
 fn by_rules(replica: &Replica, message: &Message) -> Effects {
@@ -256,10 +256,15 @@ fn by_rules(replica: &Replica, message: &Message) -> Effects {
                 term: replica.term().max(message.term),
                 voted_for: replica.voted_for().filter(|_| !later),
                 last_log: replica.log().last(),
-                flaws,
             };
             let candidate = message.from;
-            let decision = rules::decide_vote(&voter, candidate, message.term, last_log, purpose);
+            let request = rules::VoteRequest {
+                candidate,
+                term: message.term,
+                last_log,
+                purpose,
+            };
+            let decision = flaws.decide_vote(&voter, &request);
             effects.decisions.push(Decision::Vote {
                 candidate,
                 term: message.term,
@@ -273,11 +278,11 @@ fn by_rules(replica: &Replica, message: &Message) -> Effects {
                 from: message.from,
                 term: message.term,
                 current: replica.term(),
-                decision: rules::decide_older_term(body, leading, replica.log(), flaws),
+                decision: flaws.decide_older_term(body, leading, replica.log()),
             });
         }
         RaftBody::AppendEntries { prev_log, .. } => {
-            let decision = rules::decide_match(replica.log(), prev_log, flaws);
+            let decision = flaws.decide_match(replica.log(), prev_log);
             if decision != MatchDecision::Matched {
                 effects.decisions.push(Decision::Match {
                     leader: message.from,

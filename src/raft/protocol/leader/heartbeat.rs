@@ -7,7 +7,6 @@ use super::{Leader, Leads, Resigns, RoundStart};
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{Decision, QuorumDecision};
 use crate::protocol::effects::Effects;
-use crate::variant::Variant;
 
 /// The maximum number of unanswered heartbeat rounds that are remembered. An answer to an older round would
 /// be too late to be of use.
@@ -19,27 +18,36 @@ const BEGUN_MAX: usize = 256;
 impl Leader {
     /// Advances the leader's timers by one tick, and sends the heartbeats and retries that are due.
     pub(in crate::protocol) fn tick(&mut self, core: &mut Core, effects: &mut Effects) -> Leads {
-        let settings = core.settings();
-        let (heartbeat_ticks, retry_ticks) = (settings.heartbeat_ticks, settings.retry_ticks);
-        let passed = u32::from(!core.uses(Variant::StopsTimers)); // variant
-
+        self.clock += 1;
+        self.quorum_elapsed = self.quorum_elapsed.saturating_add(1);
+        for (_, progress) in self.followers.iter_mut() {
+            if let Some(round) = &mut progress.catch_up {
+                round.ticks = round.ticks.saturating_add(1);
+            }
+        }
         // Check the quorum first, because the heartbeats of a leader without a quorum would only delay an
         // election.
-        self.clock += u64::from(passed);
-        self.quorum_elapsed = self.quorum_elapsed.saturating_add(passed);
+        self.check_quorum_if_due(core, effects)?;
+        self.tick_transfer(core, effects)?;
+        self.send_due_messages(core, effects)
+    }
+
+    /// Checks the quorum once in each longest election timeout, if the setting `check_quorum` is on.
+    pub(super) fn check_quorum_if_due(&mut self, core: &Core, effects: &mut Effects) -> Leads {
+        let settings = core.settings();
         if self.quorum_elapsed >= settings.election_timeout_ticks_max {
             self.quorum_elapsed = 0;
             if settings.check_quorum {
-                self.check_quorum(core, effects)?;
+                return self.check_quorum(core, effects);
             }
         }
-        // A story ends a transfer by a jump of the clock. With `check_quorum`, it means the jump for that check alone.
-        let timeout = settings.election_timeout_ticks_max;
-        let is_overdue = self.transfer.is_some_and(|it| it.elapsed >= timeout);
-        if passed > 0 || (is_overdue && !settings.check_quorum) {
-            self.tick_transfer(core, effects)?;
-        }
+        Leads::Continue(())
+    }
 
+    /// Sends the heartbeats and retries that are due at this tick.
+    pub(super) fn send_due_messages(&mut self, core: &mut Core, effects: &mut Effects) -> Leads {
+        let settings = core.settings();
+        let (heartbeat_ticks, retry_ticks) = (settings.heartbeat_ticks, settings.retry_ticks);
         let round_due = core.elapsed >= heartbeat_ticks;
         if round_due {
             core.elapsed = 0;
@@ -54,9 +62,6 @@ impl Leader {
         for (id, progress) in self.followers.iter_mut() {
             progress.idle_ticks += 1;
             progress.unheard_ticks = progress.unheard_ticks.saturating_add(1);
-            if let Some(round) = &mut progress.catch_up {
-                round.ticks = round.ticks.saturating_add(passed);
-            }
             let waits = reads_wait && progress.round < self.round
                 || entries_wait && progress.is_unanswered();
             let retries = waits && retry_ticks > 0 && progress.idle_ticks >= retry_ticks;

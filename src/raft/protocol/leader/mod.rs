@@ -11,11 +11,13 @@
 //! | `transfer` | hands over the leadership (thesis §3.10) |
 //! | `snapshots` | sends a snapshot to a follower that lacks compacted entries (§7) |
 //! | `keep` | keeps entries that a snapshot covers while a follower still needs them |
+//! | `directed` | obeys a story; not a part of Raft |
 //!
 //! A leader may resign in the middle of a step, when it has lost its quorum or its vote. So its methods
 //! return [`Leads`], and `?` stops the step at that point.
 
 pub(super) mod answer;
+mod directed;
 pub(super) mod followers;
 mod heartbeat;
 pub(super) mod keep;
@@ -31,6 +33,7 @@ use std::ops::ControlFlow;
 
 use super::core::Core;
 use super::effects::Effects;
+use super::flaws;
 use super::types::entry::Payload;
 use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::membership::Membership;
@@ -182,12 +185,6 @@ impl Leader {
     /// Reports the effects of stepping down: a pending membership change ends, the leader's uncommitted
     /// commands become undecided, and its clients' waiting reads are lost.
     pub(super) fn leave_office(self, core: &mut Core, effects: &mut Effects) {
-        if core.uses(Variant::KeepsMatchIndex) {
-            let followers = self.followers.iter();
-            core.stale_matches = followers
-                .map(|(id, _)| (id, self.counted_match(core, id)))
-                .collect(); // variant
-        }
         if self.requested.is_some() {
             effects.changes_ended.push(ChangeEnd::LeadershipLost);
         }
@@ -208,6 +205,7 @@ impl Leader {
         // clients must retry.
         let own = self.reads.iter().filter(|waiting| waiting.from.is_none());
         effects.reads_lost.extend(own.map(|waiting| waiting.read));
+        flaws::after_leading(core, &self);
     }
 
     /// Advances the leader's timers by ticks that it missed while paused. It discards all lease promises,

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::progress::{Progress, ProgressState};
-use super::{Leader, Leads, RequestedChange, Resigns, Transfer};
+use super::{Leader, Leads, RequestedChange, Resigns, Transfer, directed};
 use crate::flaw::Flaw;
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{ChangeDecision, CorrectDecision};
@@ -225,8 +225,7 @@ impl Leader {
         let at_once = core.breaks(Flaw::NewcomersVote); // flaw
         newcomers.filter(move |&id| {
             let caught_up = self.followers.get(id).is_some_and(|progress| {
-                // A directed leader goes on probing after the logs have matched.
-                let has_matched = core.uses(Variant::Directed) && progress.match_index.0 > 0; // variant
+                let has_matched = directed::has_matched(core, progress); // variant
                 (has_matched || matches!(progress.state, ProgressState::Replicate { .. }))
                     && (progress.match_index >= core.commit_index || progress.catch_up.is_none())
                     && !(core.uses(Variant::CarefulCatchUp) && is_far_behind(core, progress))

@@ -7,18 +7,16 @@ use super::answer::{Answer, Rejection};
 use super::keep::end_catch_up_round;
 use super::progress::{InFlight, Progress, ProgressState};
 use super::snapshots::{send_chunk, start_snapshot};
-use super::{Leader, Leads};
-use crate::directed;
-use crate::flaw::{Flaw, Flaws};
+use super::{Leader, Leads, directed};
 use crate::protocol::core::Core;
-use crate::protocol::decisions::{CommitDecision, CorrectDecision, Decision, ProposalDecision};
+use crate::protocol::decisions::{CommitDecision, Decision, ProposalDecision};
 use crate::protocol::effects::Effects;
-use crate::protocol::rules;
 use crate::protocol::types::config::Replication;
 use crate::protocol::types::entries::Entries;
 use crate::protocol::types::entry::Payload;
 use crate::protocol::types::ids::{LogIndex, NUMBER_MAX, Position, ReplicaId};
 use crate::protocol::types::message::Body;
+use crate::protocol::{flaws, rules};
 use crate::variant::Variant;
 
 /// The replicas whose value, such as a match index, exceeds a floor.
@@ -84,30 +82,18 @@ impl Leader {
 
     /// Returns whether the commit index can advance now, and the reason.
     pub(in crate::protocol) fn commit_decision(&self, core: &Core) -> CommitDecision {
-        self.commit_decision_by(core.flaws, core)
-    }
-
-    /// Like `commit_decision`, but applies the rules with the given flaws.
-    fn commit_decision_by(&self, flaws: Flaws, core: &Core) -> CommitDecision {
-        let held = |id| self.counted_match(core, id);
-        decide_commit(core.membership().agreed_by(flaws, held), flaws, core)
+        decide_commit(core.agreed(|id| self.counted_match(core, id)), core)
     }
 
     /// Returns the index up to which the leader counts a replica's log as a copy of its own.
-    pub(super) fn counted_match(&self, core: &Core, id: ReplicaId) -> LogIndex {
-        let own = core.durable.log.last_index();
-        if let Some(&(_, stale)) = core
-            .stale_matches
-            .iter()
-            .find(|(follower, _)| *follower == id)
-        {
-            return stale.min(own); // variant
-        }
-        // The leader counts its own log before that is on the disk. This is safe because no effect of a step
-        // leaves the replica before the writes up to that step are durable.
-        self.followers
-            .get(id)
-            .map_or(own, |progress| progress.match_index)
+    pub(in crate::protocol) fn counted_match(&self, core: &Core, id: ReplicaId) -> LogIndex {
+        let index = match self.followers.get(id) {
+            Some(progress) => progress.match_index,
+            // The leader counts its own log before that is on the disk. This is safe because no effect of a step
+            // leaves the replica before the writes up to that step are durable.
+            None => core.durable.log.last_index(),
+        };
+        flaws::match_index(core, id, index)
     }
 
     /// True if every majority of the leader and its followers is a quorum: the leader is a voter, there are
@@ -160,17 +146,13 @@ impl Leader {
             counted = (holders.count == self.majority()).then_some(holders.lowest);
         }
         let decision = match counted {
-            Some(to) => decide_commit(to, Flaws::NONE, core),
+            Some(to) => decide_commit(to, core),
             None => self.commit_decision(core),
         };
         match decision {
             CommitDecision::Advanced { to } => {
                 effects.decisions.push(Decision::Commit { decision });
-                if core.flaws.any_ever() {
-                    let decide = |flaws| self.commit_decision_by(flaws, core);
-                    let correct = CorrectDecision::Commit(decide(Flaws::NONE));
-                    effects.note_culprits(core.flaws, correct, &|it| decide(it) == decision);
-                }
+                flaws::blame_commit(core, self, effects);
                 let new = core.commit_to(to, effects);
                 let log = &core.durable.log;
                 let bytes = log.size_between(new.start.previous(), new.end.previous());
@@ -259,15 +241,7 @@ impl Leader {
         };
         // The answer may be delayed, but entries that matched once match for the rest of the term.
         let news = progress.matched(match_index);
-        if core.uses(Variant::KeepsMatchIndex) {
-            core.stale_matches.retain(|(follower, _)| *follower != from); // variant
-        }
-        if core.breaks(Flaw::MatchGoesBack) {
-            if match_index < progress.match_index {
-                effects.note_flaw(Flaw::MatchGoesBack); // flaw
-            }
-            progress.match_index = match_index; // flaw
-        }
+        flaws::after_accepted(core, from, progress, match_index, effects);
         end_catch_up_round(core, from, progress, effects);
         let (next_index, last_index) = (progress.next_index, core.durable.log.last_index());
         // Advance the commit index first, so that the next message carries it.
@@ -333,20 +307,16 @@ impl Leader {
             conflict_index,
             prev_log_index,
         );
-        if core.breaks(Flaw::MatchFromHint) {
-            if conflict_index.previous() > progress.match_index {
-                effects.note_flaw(Flaw::MatchFromHint); // flaw
-            }
-            progress.match_index = progress.match_index.max(conflict_index.previous()); // flaw
-        }
-        let by_one = core.uses(Variant::BacksUpByOne); // variant
-        progress.probe(if by_one { prev_log_index } else { next });
+        let next = flaws::next_index(core, prev_log_index, next);
+        flaws::after_rejected(core, progress, conflict_index, effects);
+        progress.probe(next);
         Sending::new(core, self.round, effects).next(from, progress, false);
     }
 
     /// After a follower's answer, sends it the entries that it still lacks. In quorum-first mode, a follower
     /// that was not chosen for the quorum waits for its next heartbeat instead. It does not wait if it lacks
-    /// more entries than fit into one message, because it would then never catch up.
+    /// more entries than fit into one message, because it would then never catch up. Nor does it wait if a flaw
+    /// has left the leader's log shorter than the follower's.
     fn send_what_is_behind(&mut self, core: &Core, to: ReplicaId, effects: &mut Effects) {
         let Some(progress) = self.followers.get(to) else {
             return;
@@ -356,11 +326,10 @@ impl Leader {
             return;
         }
         let settings = core.settings();
-        // A flaw may have truncated the leader's log to before a follower's match index. The subtraction then
-        // wraps, and the leader sends at once, as recorded runs expect.
-        let lacking = last_index.0.wrapping_sub(progress.match_index.0);
+        let lacking = last_index.0.saturating_sub(progress.match_index.0);
         let at_once = settings.replication == Replication::Eager
             || lacking > settings.entries_max as u64
+            || progress.match_index > last_index // flaw
             || self.recipients(core).contains(&to);
         if at_once {
             self.replicate(core, to, false, effects);
@@ -369,9 +338,10 @@ impl Leader {
 }
 
 /// Decides whether the commit index advances to `agreed`, the highest index that a quorum holds.
-fn decide_commit(agreed: LogIndex, flaws: Flaws, core: &Core) -> CommitDecision {
+fn decide_commit(agreed: LogIndex, core: &Core) -> CommitDecision {
     let (log, term) = (&core.durable.log, core.durable.term);
-    rules::decide_commit(agreed, log, term, core.commit_index, flaws)
+    let decision = rules::decide_commit(agreed, log, term, core.commit_index);
+    flaws::commit(core, agreed, decision)
 }
 
 /// Sends followers their next messages, one follower at a time. Most often all need the same entries, so the
@@ -407,12 +377,7 @@ impl<'a> Sending<'a> {
     pub(super) fn next(&mut self, to: ReplicaId, progress: &mut Progress, mut heartbeat: bool) {
         let settings = self.core.settings();
         let log = &self.core.durable.log;
-        // A probe carries everything from `nextIndex` on and leaves that index alone, as Figure 2 does.
-        if self.core.uses(Variant::Directed)
-            && matches!(progress.state, ProgressState::Replicate { .. })
-        {
-            progress.state = ProgressState::Probe { awaiting: true }; // variant
-        }
+        directed::keep_probing(self.core, progress); // variant
         loop {
             // Decide whether to send a snapshot chunk, entries, or no payload.
             let carries = match &progress.state {
@@ -482,11 +447,7 @@ impl Batch {
     fn after(index: LogIndex, carries: bool, core: &Core) -> Option<Self> {
         let (settings, log) = (core.settings(), &core.durable.log);
         let term = log.term_at(index)?;
-        let mut entries_max = settings.entries_max;
-        if core.uses(Variant::Directed) {
-            let sent = usize::try_from(index.0).unwrap_or(usize::MAX);
-            entries_max = directed::last_index(settings).saturating_sub(sent); // variant
-        }
+        let entries_max = directed::entries_max(core, index).unwrap_or(settings.entries_max); // variant
         let entries = if carries && entries_max > 0 {
             log.batch_from(index.next(), entries_max, settings.bytes_max)
         } else {

@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use raftarium_raft::flaw::Flaws;
 use raftarium_raft::rng::Pcg32;
 use raftarium_raft::rules::{Candidacy, Voter, decide_commit, decide_election, decide_match};
-use raftarium_raft::rules::{decide_vote, merge, next_after_rejection};
+use raftarium_raft::rules::{VoteRequest, decide_vote, merge, next_after_rejection};
 use raftarium_raft::{
     ChangeDecision, Compact, Config, Durable, ElectionDecision, Entry, Input, Log, LogIndex,
     Membership, NUMBER_MAX, Payload, Position, ProposalDecision, Replica, ReplicaId, Settings,
@@ -196,8 +195,8 @@ fn no_number_is_too_large_for_a_rule() {
             let index = LogIndex(number);
             for term in [1, base, number].map(Term) {
                 let prev_log = Position { term, index };
-                let _ = decide_match(&log, prev_log, None);
-                let _ = decide_commit(index, &log, term, LogIndex(base), None);
+                let _ = decide_match(&log, prev_log);
+                let _ = decide_commit(index, &log, term, LogIndex(base));
                 let hints = [None, Some(term)];
                 for hint in hints {
                     let next = next_after_rejection(&log, hint, index, LogIndex(base));
@@ -208,14 +207,19 @@ fn no_number_is_too_large_for_a_rule() {
                     term,
                     payload: Payload::Noop,
                 }];
-                assert!(merge(&log, &entries.into(), None).known <= 1);
+                assert!(merge(&log, &entries.into()).known <= 1);
                 let voter = Voter {
                     term,
                     voted_for: None,
                     last_log: log.last(),
-                    flaws: Flaws::NONE,
                 };
-                let _ = decide_vote(&voter, id(2), Term(base), prev_log, VotePurpose::PreVote);
+                let request = VoteRequest {
+                    candidate: id(2),
+                    term: Term(base),
+                    last_log: prev_log,
+                    purpose: VotePurpose::PreVote,
+                };
+                let _ = decide_vote(&voter, &request);
                 let decision = decide_election(&Candidacy {
                     leading: false,
                     votes: true,

@@ -4,9 +4,9 @@
 //! can vote for a second candidate in the same term, which may then have two leaders.
 
 use raftarium_raft::ReplicaId;
-use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_sentence::{Text, ToText, sentence};
 use raftarium_sim::action::Action;
+use raftarium_sim::directed::WHOLE_DISK;
 
 use super::crash;
 use crate::story::director::state::{Cluster, LostVote, Visible};

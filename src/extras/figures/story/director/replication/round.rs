@@ -7,9 +7,9 @@
 //!
 //! So `A sends entry 2 to B` sets that index to 2, ticks A's clock, and delivers only the message for B.
 
-use raftarium_raft::{LogIndex, ReplicaId, directed};
+use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sim::action::Action;
-use raftarium_sim::scenario::Protocol;
+use raftarium_sim::directed;
 use raftarium_sim::view::MessageView;
 
 use super::narration;
@@ -28,12 +28,9 @@ pub(super) struct Sending {
     pub(super) delivery: Delivery,
 }
 
-/// Stops the leader from sending entries after `last_index`. In a story, the setting `window_bytes` holds that index.
+/// Stops the leader from sending entries after `last_index`.
 pub(super) fn limit_entries(director: &mut Director, sending: Sending) -> Outcome {
-    let protocol = Protocol {
-        window_bytes: directed::window_bytes(LogIndex(sending.last_index)),
-        ..director.protocol()
-    };
+    let protocol = directed::sending_up_to(LogIndex(sending.last_index), director.protocol());
     director.set_protocol(sending.leader, protocol)
 }
 
