@@ -46,7 +46,7 @@ struct Run {
 #[test]
 fn histories_are_linearizable_under_all_faults() {
     let mut counts = BTreeMap::new();
-    for seed in seeds(0..60) {
+    for seed in seeds(0..300) {
         println!("seed {seed}");
         let run = Run::new(seed, counts, |config| {
             // Without the quorum check, a deposed leader stays in office and is asked for reads.
