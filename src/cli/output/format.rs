@@ -12,6 +12,8 @@ use super::{Existing, Refusal};
 
 /// The beginning of the element that holds a report's run, up to the number of its edition.
 const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
+const EDITED_REPORT: &str =
+    "the output would replace this report, which is edited, or too old to have a checksum";
 /// The words before the checksum at the end of a shrunk scenario's story.
 const CHECKSUM_LABEL: &str = " (shrunk, checksum ";
 
@@ -32,15 +34,26 @@ pub(crate) enum Format {
 impl Format {
     /// Checks that an output of this format may replace a file, and otherwise returns the reason.
     pub(crate) fn may_replace(self, old: &Existing) -> Result<(), Refusal> {
-        let is_ours = self.describes(&old.bytes);
-        let is_saved_again = self == Self::Case && is_ours;
+        let is_saved_again = self == Self::Case && self.describes(&old.bytes);
         if old.is_input() && !is_saved_again {
             return Err(old.refusal("the output would replace this input"));
         }
-        if is_ours {
+        self.may_replace_unread(&old.bytes)
+    }
+
+    /// Like [`may_replace`](Self::may_replace), for a file that the command does not need.
+    pub(crate) fn may_replace_unread(self, bytes: &[u8]) -> Result<(), Refusal> {
+        if self.describes(bytes) {
             return Ok(());
         }
+        let refusal = |reason| Refusal {
+            reason,
+            is_final: false,
+        };
         let name = match self {
+            Self::Report if is_report(bytes) => {
+                return Err(refusal(EDITED_REPORT.into()));
+            }
             Self::Svg => "an unedited picture that Raftarium drew",
             Self::Report => "a report that Raftarium wrote",
             Self::Scenario => "an unedited result of `shrink`",
@@ -48,18 +61,20 @@ impl Format {
             Self::Export(_) => "recognisable as an unedited export in this format",
             Self::Gradescope => "a result that --gradescope wrote",
         };
-        Err(old.refusal(format!(
+        Err(refusal(format!(
             "the output would replace this file, which is not {name}"
         )))
     }
 
     /// True if a file with these bytes has this format.
-    pub(crate) fn describes(self, bytes: &[u8]) -> bool {
+    fn describes(self, bytes: &[u8]) -> bool {
         let text = decode_lossy(bytes);
         let json = || text.parse::<Value>().unwrap_or_default();
         match self {
-            Self::Svg | Self::Export(ExportFormat::Tla) => self.is_unedited(&text),
-            Self::Report => is_report(&text),
+            // A picture and a report end with the same comment.
+            Self::Svg => self.is_unedited(&text) && !is_report(bytes),
+            Self::Report => self.is_unedited(&text) && is_report(bytes),
+            Self::Export(ExportFormat::Tla) => self.is_unedited(&text),
             Self::Scenario => has_its_checksum(&json()),
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
@@ -73,7 +88,7 @@ impl Format {
     /// white space, which Git and editors change.
     pub(super) fn last_line(self, text: &str) -> Option<String> {
         let (opening, closing) = match self {
-            Self::Svg => ("<!--", " -->"),
+            Self::Svg | Self::Report => ("<!--", " -->"),
             Self::Export(ExportFormat::Tla) => (r"\*", ""),
             _ => return None,
         };
@@ -122,7 +137,9 @@ fn story_in(json: &mut Value) -> Option<&mut String> {
     }
 }
 
-fn is_report(text: &str) -> bool {
+/// True for a report of any version, even if it is edited.
+pub(crate) fn is_report(bytes: &[u8]) -> bool {
+    let text = decode_lossy(bytes);
     // The edition is 0 in the template without a run, which the site's own page may contain.
     let mut editions = text.split(REPORT_RUN).skip(1);
     text.starts_with("<!doctype html>") && editions.any(|edition| !edition.starts_with('0'))

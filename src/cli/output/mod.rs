@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use same_file::Handle;
 
 use super::{CliError, files};
-pub(super) use format::{Format, with_checksum};
+pub(super) use format::{Format, is_report, with_checksum};
 pub(super) use stream::is_dash;
 
 /// This many bytes of an existing file are read to find its kind. No recording that we can open is longer.
@@ -26,8 +26,8 @@ const OTHER_PICTURES: [&str; 9] = [
 // The flag `--force`, which every command with an output file has. Clap would print a doc comment in their help.
 #[derive(clap::Args, Clone, Copy, Debug, Default)]
 pub(super) struct Force {
-    /// Let an output replace a file that you have written or edited. Inputs stay protected. An earlier report, case
-    /// or trace is replaced without this option, even if you have edited it.
+    /// Let an output replace a file that you have written or edited. Inputs stay protected. An earlier case or
+    /// trace is replaced without this option, even if you have edited it.
     #[arg(long)]
     force: bool,
 }
@@ -58,7 +58,7 @@ pub(super) struct Output {
     name: PathBuf,
     /// The path that is replaced, or `None` for a stream.
     target: Option<PathBuf>,
-    /// The format of a file that is no stream, unless the command checks the file itself.
+    /// The format whose checksum ends the file.
     format: Option<Format>,
 }
 
@@ -70,9 +70,17 @@ impl Output {
         inputs: &[PathBuf],
         force: Force,
     ) -> Result<Self, CliError> {
-        let mut output = Self::checked_by(file, inputs, force, |old| format.may_replace(old))?;
-        output.format = output.target.is_some().then_some(format);
-        Ok(output)
+        let output = Self::checked_by(file, inputs, force, |old| format.may_replace(old))?;
+        Ok(output.with_format(format))
+    }
+
+    /// Makes the output end with the checksum of its format, if that has one.
+    pub(super) fn with_format(mut self, format: Format) -> Self {
+        // Other printed files may become a part of a document.
+        if self.target.is_some() || format == Format::Report {
+            self.format = Some(format);
+        }
+        self
     }
 
     /// Returns the output for an option that may be absent.
@@ -208,7 +216,13 @@ impl Existing {
         }
         // A file that is not readable has no bytes here, and so none of our formats.
         let mut bytes = Vec::new();
-        let _ = File::open(file).and_then(|old| old.take(READ_BYTES_MAX).read_to_end(&mut bytes));
+        if let Ok(mut old) = File::open(file) {
+            let _ = old.by_ref().take(READ_BYTES_MAX).read_to_end(&mut bytes);
+            // A report may be longer, and ends with its checksum.
+            if metadata.len() > READ_BYTES_MAX && is_report(&bytes) {
+                let _ = old.read_to_end(&mut bytes);
+            }
+        }
         Some(Self { bytes, read_as })
     }
 }

@@ -190,9 +190,10 @@ fn shrink_replaces_its_earlier_output_only_until_that_is_edited() {
 }
 
 #[test]
-fn a_picture_or_a_module_is_replaced_only_until_it_is_retouched() {
+fn a_picture_a_module_or_a_report_is_replaced_only_until_it_is_retouched() {
     for (line, old, new) in [
         ("story a.txt --out out", "</text>", " (mine)</text>"),
+        ("import n1.log --out out", "</html>", "My remarks</html>"),
         (
             "export tla a.txt --out out",
             "\n====",
@@ -208,6 +209,32 @@ fn a_picture_or_a_module_is_replaced_only_until_it_is_retouched() {
         fs::write(&file, first.replace('\n', "\r\n")).unwrap();
         assert_eq!(run(folder.path(), line).status.code(), Some(0), "{line}");
     }
+}
+
+#[test]
+fn an_edited_or_older_report_needs_force_once_and_is_never_read_as_a_log() {
+    let line = "import logs --out logs/report.html";
+    let folder = folder();
+    let file = folder.path().join("logs/report.html");
+    let first = run(folder.path(), line);
+    let report = fs::read_to_string(&file).unwrap();
+    let (without_checksum, _) = report.trim_end().rsplit_once('\n').unwrap();
+    for old in [without_checksum, &format!("{report}<p>My remarks</p>")] {
+        fs::write(&file, old).unwrap();
+        assert_refused(folder.path(), line, "or add --force");
+        let judging = "judge --out logs/report.html -- ./missing";
+        assert_refused(folder.path(), judging, "or add --force");
+        assert_eq!(run(folder.path(), &forced(line)).status, first.status);
+        assert_eq!(run(folder.path(), line).status, first.status);
+    }
+    // A picture ends with the same comment, but is another kind of file.
+    assert_refused(
+        folder.path(),
+        "story a.txt --out logs/report.html",
+        "or add --force",
+    );
+    run(folder.path(), "story a.txt --out a.svg");
+    assert_refused(folder.path(), "import logs --out a.svg", "or add --force");
 }
 
 #[test]
