@@ -31,6 +31,8 @@ pub(super) struct Draft {
     pub(super) rules: Rules,
     /// True if the results of Jepsen or Maelstrom call the run valid.
     pub(super) is_called_valid: bool,
+    /// True if the last line of a history or a trace is left out, because it is cut off.
+    pub(super) is_cut_off: bool,
     /// If the times are times of day, the offset east of UTC in which the first log writes them.
     pub(super) zone_us: Option<i64>,
     /// The paths of the files that were read.
@@ -106,6 +108,7 @@ impl Draft {
             rerun_us: None,
             rules: Rules::Kept,
             is_called_valid: false,
+            is_cut_off: false,
             zone_us: None,
             files: names.into_iter().map(String::from).collect(),
             states: BTreeMap::new(),
@@ -137,6 +140,7 @@ impl Draft {
         self.run.notes.append(&mut run.notes);
         self.answers = history.answers;
         self.is_called_valid |= history.is_called_valid;
+        self.is_cut_off |= history.is_cut_off;
         self.reported = self.reported.take().or(history.reported);
     }
 

@@ -35,6 +35,12 @@ impl Draft {
             dialects::state_reports::judge(&mut self)?;
         }
         self.judge();
+        if self.is_cut_off && !self.run.undecided {
+            self.run.undecided = true;
+            self.run.why_undecided = Some(
+                "the line that is cut off may show a failure. Complete it, or delete it".into(),
+            );
+        }
         if let Rules::InDoubt(why) = &self.rules {
             (self.run.undecided, self.run.why_undecided) = (true, Some(why.clone()));
         }

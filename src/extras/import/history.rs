@@ -29,6 +29,7 @@ pub(super) struct Calls<'a> {
     pub(super) has_times: bool,
     /// True if an invalid byte may have changed an operation.
     may_be_garbled: bool,
+    is_cut_off: bool,
     history: Result<History, HistoryError>,
     notes: Vec<String>,
 }
@@ -71,6 +72,7 @@ impl<'a> Calls<'a> {
             nemesis: read.nemesis,
             has_times: read.has_times,
             may_be_garbled,
+            is_cut_off: read.is_cut_off,
             history: read.history,
             notes,
         };
@@ -115,6 +117,7 @@ impl<'a> Calls<'a> {
             self.file.check_encoding()?;
         }
         self.add_errors(draft);
+        draft.is_cut_off = self.is_cut_off;
         for note in &self.notes {
             draft.note(note);
         }

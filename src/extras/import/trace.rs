@@ -62,6 +62,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
                     && error.is_eof() =>
             {
                 trace.draft.note("The last line is cut off, and left out.");
+                trace.draft.is_cut_off = true;
                 break;
             }
             Err(_) => None,

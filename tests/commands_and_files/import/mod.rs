@@ -243,19 +243,25 @@ fn a_damaged_history_is_refused_and_only_import_skips_an_event_that_is_cut_off()
             2,
             2,
         ),
-        ("cut lines", format!("{lines}1\t:in").into(), 0, 2),
+        ("cut lines", format!("{lines}1\t:in").into(), 3, 2),
         ("other words", format!("{write}read x: 77").into(), 2, 2),
-        ("cut", utf_16(&cut), 0, 2),
+        ("cut", utf_16(&cut), 3, 2),
+        (
+            "cut after a wrong answer",
+            (write.clone() + &wrong + &cut[write.len()..]).into(),
+            1,
+            2,
+        ),
         (
             "cut within a character",
             [&utf_16(&cut)[..], b"p"].concat(),
-            0,
+            3,
             2,
         ),
         (
             "cut within the first character",
             [&utf_16(&write)[..], b"{"].concat(),
-            0,
+            3,
             2,
         ),
     ] {
@@ -288,5 +294,38 @@ fn a_trace_may_end_within_an_event_but_not_with_other_text() {
     ] {
         let read = raftarium_import::read(&[support::file("own.jsonl", [trace, end].concat())]);
         assert_eq!(read.is_ok(), is_read, "{}", String::from_utf8_lossy(end));
+    }
+}
+
+#[test]
+fn a_run_whose_last_line_is_cut_off_gets_a_report_but_no_pass() {
+    let event = |kind: &str, ms: u64| {
+        let ns = ms * 1_000_000;
+        format!(r#"{{"process":0,"type":"{kind}","f":"write","key":"x","value":1,"time":{ns}}}"#)
+    };
+    let history = [("invoke", 100), ("ok", 200), ("invoke", 300), ("ok", 400)];
+    let history = history.map(|(kind, ms)| event(kind, ms)).join("\n");
+    let trace = raftarium(&["export", "jsonl", "first-election", "--until", "1"]);
+    let log = "0.050 S1 became leader at term 1\n0.500 S2 became leader at term 2\n";
+    for (name, text, beside) in [
+        ("history.jsonl", &*history, None),
+        ("history.jsonl", &history, Some(("raft.log", log))),
+        (
+            "history.jsonl",
+            &history,
+            Some(("results.edn", "{:valid? true}")),
+        ),
+        ("trace.jsonl", stdout(&trace).trim_end(), None),
+    ] {
+        for (text, status) in [(text, 0), (&text[..text.len() - 1], 3)] {
+            let folder = tempfile::tempdir().unwrap();
+            for (name, text) in [(name, text)].into_iter().chain(beside) {
+                fs::write(folder.path().join(name), text).unwrap();
+            }
+            let output = raftarium_in(&folder, &["import", "."]);
+            assert_eq!(output.status.code(), Some(status), "{beside:?}: {output:?}");
+            let run = crate::program::run_in(&folder.path().join("raftarium-report.html"));
+            assert_eq!(run["undecided"] == true, status == 3);
+        }
     }
 }
