@@ -4,6 +4,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::slice;
 
+use raftarium_figures::blocks::BlockOptions;
 use raftarium_figures::story::{
     Layout, Painter, Slide, SlideArea, SlidePaging, StoryPerformance, StoryView,
 };
@@ -26,7 +27,7 @@ pub(super) fn draw(
     let translate = |text: &Text| choices.language.words(text);
     let undrawable = |reason: Text| CliError::file(source, reason.english());
     let painter = Painter::new(story, &choices.picture, &translate);
-    let shows_answers = painter.shows_answers();
+    let hides_answers = painter.hides_answers();
     if choices.layout == Layout::Slide {
         let mut area = SlideArea::FULL;
         if choices.has_width {
@@ -60,10 +61,10 @@ pub(super) fn draw(
             None => out.write_all(picture.as_bytes())?,
         }
     }
-    if shows_answers {
+    if hides_answers && !options.no_answers {
         writeln!(
             io::stderr(),
-            "note: the picture shows the answers to its questions; --no-answers hides them"
+            "note: the picture ends at its first question; --answers draws the answers and the later steps"
         )?;
     }
     Ok(())
@@ -81,7 +82,8 @@ fn choose(options: &Options, text: &str, step_count: usize) -> io::Result<Choice
     ];
     let mut choices = options.appearance.choices(text, &flags)?;
     let picture = &mut choices.picture;
-    picture.answers = !options.no_answers;
+    picture.answers =
+        options.answers || (!options.no_answers && BlockOptions::read(text, &[]).shows_answers());
     if options.range.is_none()
         && let Some((first, _)) = picture.range.take_if(|(first, _)| *first > step_count)
     {

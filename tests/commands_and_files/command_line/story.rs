@@ -107,19 +107,41 @@ fn doubts_and_bad_options_go_to_the_terminal_and_not_into_a_picture() {
 }
 
 #[test]
-fn a_picture_with_answers_says_so_and_names_the_flag() {
-    let story = file(
-        "asking.story",
-        "replicas: A B\nA wins\n>\nB crashes\n? A leads",
-    );
-    for (flags, has_answer) in [
-        (&[][..], true),
-        (&["--no-answers"], false),
-        (&["--range", "1"], false),
+fn a_picture_has_answers_only_on_request() {
+    let story = "replicas: A B\nA wins\n>\nB crashes\n? A leads\nB restarts\n> Later";
+    for (first_line, flags, has_answer, has_note) in [
+        ("", "-", false, true),
+        ("# quiz", "-", false, true),
+        ("# answers quiz", "-", false, true),
+        ("", "- --no-answers", false, false),
+        ("# answers", "- --no-answers", false, false),
+        ("", "- --range 1", false, false),
+        ("# answers", "-", true, false),
+        ("", "- --answers", true, false),
+        ("# quiz", "- --answers", true, false),
     ] {
-        let output = raftarium(&[&["story", story.to_str().unwrap(), "--out"], flags].concat());
-        assert_eq!(stdout(&output).contains(">Yes. "), has_answer);
-        assert_eq!(stderr(&output).contains("--no-answers"), has_answer);
+        let (_, output) = draw(&format!("{first_line}\n{story}"), flags);
+        assert!(output.status.success(), "{output:?}");
+        for part in [">Yes. ", "Later"] {
+            assert_eq!(
+                stdout(&output).contains(part),
+                has_answer,
+                "{first_line} {flags}"
+            );
+        }
+        assert_eq!(stderr(&output).contains("--answers"), has_note);
+    }
+}
+
+#[test]
+fn slides_have_answers_only_on_request_too() {
+    let story = "replicas: A B\nA wins\n? A leads";
+    for (flags, has_answer) in [("", false), (" --answers", true)] {
+        let (folder, output) = draw(story, &format!("s.svg --layout slide{flags}"));
+        let read = |name| std::fs::read_to_string(folder.path().join(name)).unwrap();
+        let slides: String = stdout(&output).lines().map(read).collect();
+        assert!(slides.contains("A leads"));
+        assert_eq!(slides.contains(">Yes. "), has_answer);
     }
 }
 

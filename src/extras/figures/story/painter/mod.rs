@@ -164,10 +164,9 @@ impl<'a> Painter<'a> {
         screen::pictures(self)
     }
 
-    /// True if [`Self::file`] prints the answer to any question.
-    pub fn shows_answers(&self) -> bool {
-        let steps = &self.source.story.steps[self.chosen_steps()];
-        self.options.answers && steps.iter().any(|step| !step.questions.is_empty())
+    /// True if a chosen step has a question whose answer is hidden.
+    pub fn hides_answers(&self) -> bool {
+        self.chosen_steps().any(|step| self.has_open_question(step))
     }
 
     /// Returns the words below each chosen step's panel, for readers who can't see it.
