@@ -127,7 +127,7 @@ impl Host for NativeHost {
         for name in call.without_variables {
             git.env_remove(name);
         }
-        let ended = git.env("GIT_INDEX_FILE", call.index_file).output()?;
+        let ended = git.envs(call.variables.iter().cloned()).output()?;
         Ok(GitOutput {
             succeeded: ended.status.success(),
             output: ended.stdout,

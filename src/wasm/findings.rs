@@ -20,18 +20,28 @@ pub struct FigureFinding {
     text: Text,
 }
 
-/// Plays a scenario or a lesson that is shown with this seed, and returns its findings.
+/// Plays a scenario or a lesson that is shown with this seed, and returns its findings. `may_seed_differ` is false if
+/// the tag has chosen the seed.
 /// @internal
 #[wasm_bindgen(js_name = checkFigure)]
 pub fn check_figure(
     #[wasm_bindgen(unchecked_param_type = "string | Scenario | Recording")] source: &JsValue,
     seed: f64,
     is_guided: bool,
+    may_seed_differ: bool,
 ) -> Result<Vec<Ts<FigureFinding>>, JsValue> {
     let text = json_text(source, "scenario", Recording::JSON_BYTES_MAX)?;
     let seed = Some(whole(seed, "seed")?);
     // A built-in scenario's name is no document, and a run reports its own failure.
-    let findings = findings::check(&text, Showing { seed, is_guided }).unwrap_or_default();
+    let findings = findings::check(
+        &text,
+        Showing {
+            seed,
+            may_seed_differ,
+            is_guided,
+        },
+    )
+    .unwrap_or_default();
     let given = findings.into_iter().map(|finding| {
         give(&FigureFinding {
             is_mistake: finding.is_mistake,

@@ -28,6 +28,8 @@ const FILES = {
   "false.md": PAGE.replace("A wins", "A is leader"),
   "invalid.md": "~~~raft-logs\n?\n~~~\n",
   "empty.md": "",
+  "study/a.md": '<raft-cluster src="sheet.json"></raft-cluster>',
+  "study/sheet.json": fs.readFileSync(new URL("../worlds/lessons/majority.json", import.meta.url)),
   "edited/one.md": "My own words",
 };
 const LINKS = { "notes/circle": ".", "notes/broken.md": "nowhere", "notes/outside.md": "../one.md", "linked/one.md": "../false.md" };
@@ -42,6 +44,8 @@ const CALLS = [
   [0, "one.md --out linked --force"],
   [0, "--help"],
   [0, "--mdbook supports html"],
+  [0, "study --out solved --answers"],
+  [1, "study --out none"],
   [1, "false.md --out none"],
   [2, "invalid.md"],
   [2, "empty.md"],
@@ -84,6 +88,16 @@ export function matchesProgram(command, folder) {
   }
   compare(0, ["notes", "course", "--out", "published"], { variables: { GIT_DIR: "nowhere" } });
   assert.ok(!fs.existsSync(join(node, "published/{term}.key")));
+  // A sparse checkout shows that Git gets the real index for one question, and no index for the others.
+  const sparse = join(folder, "sparse");
+  fs.rmSync(sparse, { recursive: true, force: true });
+  fs.cpSync(join(node, "course"), sparse, { recursive: true });
+  execFileSync("git", ["add", "--force", "."], { cwd: sparse });
+  compare(0, ["notes", sparse, "--out", "of-sparse"]);
+  assert.ok(!fs.existsSync(join(node, "of-sparse/{term}.key")));
+  execFileSync("git", ["update-index", "--skip-worktree", ".gitignore"], { cwd: sparse });
+  fs.rmSync(join(sparse, ".gitignore"));
+  compare(2, ["notes", sparse, "--out", "of-sparse"]);
   const how = { cwd: node, env: { ...env, PATH: "/nowhere" }, encoding: "utf8" };
   const withoutGit = spawnSync(execPath, [command, "notes", "course", "--out", "refused"], how);
   assert.equal(withoutGit.status, 2);

@@ -1,11 +1,12 @@
 // Checks the plugin for markdown-it in VitePress's renderer, without building a site.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 const IGNORED = new URL("../commands_and_files/notes/ignored.json", import.meta.url);
+const EXERCISE = readFileSync(new URL("../worlds/lessons/majority.json", import.meta.url), "utf8");
 const STORY = "replicas: A B C\nA wins\n";
 
 /** `site` has our package, and `work` has VitePress. */
@@ -34,6 +35,39 @@ export async function checksPlugin(site, work) {
   assert.throws(() => draw({ layout: "wide" }), /write slide or page/);
   assert.ok(draw({ layout: "slide" }) === draw({}, `# layout=slide\n${STORY}`), "the option is each block's default");
   assert.ok(draw({ layout: "slide" }) !== draw({}), "a slide differs from a page");
+  const asking = `${STORY}? A leads\n`;
+  assert.ok(draw({ answers: true }, asking) === draw({}, `# answers\n${asking}`), "the option shows the answers");
+  refusesSolutions(plugin, work);
+}
+
+/** A solution fails the build, whether a tag holds it or names its file. */
+function refusesSolutions(plugin, work) {
+  const srcDir = mkdtempSync(join(work, "solutions-"));
+  for (const folder of ["public/week", ".vuepress/public"]) {
+    mkdirSync(join(srcDir, folder), { recursive: true });
+    writeFileSync(join(srcDir, folder, "sheet.json"), EXERCISE);
+  }
+  const build = (attribute, page, options) => {
+    const renderer = { rules: {}, render: () => "" };
+    plugin({ renderer }, { script: "", ...options });
+    const content = `<raft-cluster ${attribute}></raft-cluster>`;
+    warningsOf(() => renderer.render([{ type: "html_block", content }], {}, page));
+  };
+  const vitePress = { srcDir, site: { base: "/course/", lang: "en" } };
+  const before = globalThis.VITEPRESS_CONFIG;
+  for (const [config, page, attribute] of [
+    [undefined, {}, `scenario='${EXERCISE.replaceAll("'", "&#39;")}'`],
+    [undefined, { filePath: join(srcDir, "week/a.md") }, 'src="/sheet.json"'],
+    [vitePress, { relativePath: "a.md" }, 'src="/course/week/sheet.json"'],
+    [vitePress, { relativePath: "week/a.md" }, 'src="sheet.json"'],
+  ]) {
+    globalThis.VITEPRESS_CONFIG = config;
+    assert.throws(() => build(attribute, page), /exercise's link.*answers: true/, attribute);
+    build(attribute, page, { answers: true });
+  }
+  build('src="/last-year/week/sheet.json"', { relativePath: "a.md" });
+  globalThis.VITEPRESS_CONFIG = before;
+  rmSync(srcDir, { recursive: true });
 }
 
 function warningsOf(call) {

@@ -344,8 +344,9 @@ const TOPICS: &[Topic] = &[
              story with the line `# stops` if it is meant to end at a line that cannot happen.",
             "To draw them inside a build, run `pandoc --filter raftarium`, or add these lines to mdBook's book.toml:",
             "  [preprocessor.raftarium]\n  command = \"raftarium notes --mdbook\"",
-            "Exit status: 0 if there are at most warnings and doubts; 1 if a line cannot happen, a claim is false or \
-             a cluster has a mistake; 2 if a block is not understood, a cluster cannot run, or there is no figure.",
+            "Exit status: 0 if there are at most warnings and doubts; 1 if a line cannot happen, a claim is false, \
+             a cluster has a mistake or a tag would publish a solution; 2 if a block is not understood, a cluster \
+             cannot run, or there is no figure.",
         ],
     },
     Topic {

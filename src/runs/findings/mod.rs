@@ -30,6 +30,8 @@ include!(concat!(env!("OUT_DIR"), "/findings.rs"));
 pub struct Showing {
     /// The seed that the page or the tag has chosen.
     pub seed: Option<u64>,
+    /// True if other readers may get another seed, because no tag has chosen this one.
+    pub may_seed_differ: bool,
     /// True for the guide, which plays only a limited time towards each step.
     pub is_guided: bool,
 }
@@ -112,17 +114,13 @@ impl Figure {
         }
         let (recording, has_seed) = match document {
             Document::Scenario(scenario) => {
-                let own = scenario.seed;
-                let seed = own.or(showing.seed).unwrap_or(1);
-                (Recording::new(*scenario, seed, Vec::new()), own.is_some())
+                let has_tags_seed = showing.seed.is_some() && !showing.may_seed_differ;
+                let has_seed = scenario.seed.is_some() || has_tags_seed;
+                let seed = scenario.seed.or(showing.seed).unwrap_or(1);
+                (Recording::new(*scenario, seed, Vec::new()), has_seed)
             }
             Document::Recording(recording) if is_as_written(&recording) => (*recording, true),
-            // A link does not say whether its actions are the author's or a reader's.
-            Document::Link(link)
-                if link.recording.is_untouched() && is_as_written(&link.recording) =>
-            {
-                (link.recording, true)
-            }
+            Document::Link(link) if is_as_written(&link.recording) => (link.recording, true),
             _ => return Ok(None),
         };
         Ok(Some(Self {

@@ -52,7 +52,8 @@ extern "C" {
         folder: &str,
         words: Vec<String>,
         without_variables: Vec<String>,
-        index_file: &str,
+        names: Vec<String>,
+        values: Vec<String>,
     ) -> Result<Ended, NodeError>;
     #[wasm_bindgen(method, catch, js_name = makeTemporaryFolder)]
     fn make_temporary_folder(this: &NodeHost) -> Result<String, NodeError>;
@@ -169,11 +170,15 @@ impl Host for NodeHost {
             .arguments
             .iter()
             .map(|word| word.to_string_lossy().into_owned());
+        let (names, values) = (call.variables.iter())
+            .map(|(name, value)| ((*name).to_owned(), value.to_string_lossy().into_owned()))
+            .unzip();
         let ended = self.spawn_git(
             &call.folder.to_string_lossy(),
             words.collect(),
             call.without_variables.to_vec(),
-            &call.index_file.to_string_lossy(),
+            names,
+            values,
         )?;
         Ok(GitOutput {
             succeeded: ended.status() == Some(0),

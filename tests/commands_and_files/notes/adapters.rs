@@ -181,15 +181,19 @@ fn quarto_gets_files_and_the_lines_of_its_document() {
         ("QUARTO_DOCUMENT_PATH", "."),
         ("QUARTO_DOCUMENT_FILE", "a.qmd"),
     ];
-    let (document, output) = fed(
-        command()
-            .arg("opendocument")
-            .envs(OF_PANDOC)
-            .envs(of_quarto)
-            .current_dir(&notes.0),
-        &json!({ "blocks": blocks }),
-    );
+    let filter = |blocks: &[Value]| {
+        fed(
+            command()
+                .arg("opendocument")
+                .envs(OF_PANDOC)
+                .envs(of_quarto)
+                .current_dir(&notes.0),
+            &json!({ "blocks": blocks }),
+        )
+    };
+    let (_, output) = filter(&blocks);
     assert!(stderr(&output).starts_with("a.qmd:9: error: "));
+    let (document, _) = filter(&blocks[..1]);
     let file = &document["blocks"][0]["c"][1][0]["c"][0]["c"][2][0];
     assert!(notes.read(file.as_str().unwrap()).contains("A leads."));
 }

@@ -6,15 +6,16 @@ use raftarium_sim::scenario::{demonstrations, shipped};
 use serde_json::{Value, json};
 
 use super::{FALSE_CLAIM, Notes, STORY, findings, story};
-use crate::program::stdout;
+use crate::program::{raftarium_in, stdout};
 
 const NARRATED: Showing = Showing {
     seed: None,
+    may_seed_differ: false,
     is_guided: false,
 };
 const GUIDED: Showing = Showing {
-    seed: None,
     is_guided: true,
+    ..NARRATED
 };
 
 /// R1 wins at once. Each step gets a text.
@@ -131,7 +132,7 @@ fn only_an_action_for_a_missing_client_is_a_mistake() {
 }
 
 #[test]
-fn only_the_files_own_seed_can_show_a_mistake() {
+fn only_a_seed_that_every_reader_gets_can_show_a_mistake() {
     let other_seed = Showing {
         seed: Some(2),
         ..NARRATED
@@ -141,10 +142,16 @@ fn only_the_files_own_seed_can_show_a_mistake() {
     without_seed["seed"] = Value::Null;
     let mut with_students_seed = as_lesson(never_comes());
     with_students_seed["own_seed"] = true.into();
-    assert_eq!(
-        keys(&without_seed, other_seed),
-        ["step_without_event warning"]
-    );
+    let random_seed = Showing {
+        may_seed_differ: true,
+        ..other_seed
+    };
+    for showing in [NARRATED, random_seed] {
+        assert_eq!(keys(&without_seed, showing), ["step_without_event warning"]);
+    }
+    assert_eq!(keys(&without_seed, other_seed), ["step_without_event 1..3"]);
+    let page = tag("seed=7", &without_seed) + &tag("", &without_seed);
+    assert_eq!(findings("a.md", page, 1), ["1 error", "2 warning"]);
     assert_eq!(
         keys(&with_students_seed, GUIDED),
         ["step_without_event warning"]
@@ -166,6 +173,24 @@ fn a_mistake_in_a_tag_or_in_its_file_is_an_error() {
     let notes = Notes::with("a.md", "<raft-cluster src=a.json></raft-cluster>");
     notes.write("a.json", never_comes().to_string());
     assert!(stdout(&notes.run("a.md", 1)).starts_with("a.md:1: error: a.json: Step 2 "));
+}
+
+#[test]
+fn a_link_with_actions_is_checked_like_its_recording() {
+    let crash = json!({ "after_events": 0, "at_us": 0, "action": { "crash": { "replica": 2 } } });
+    for (event, status) in [("log_truncated", 1), ("leader_elected", 0)] {
+        let scenario = figure(json!([{ "on": event }]), &[]);
+        let recording =
+            json!({ "behaviour": 5, "seed": 1, "scenario": scenario, "interventions": [crash] });
+        let notes = Notes::with("run.json", recording.to_string());
+        let made = raftarium_in(&notes.0, &["link", "run.json"]);
+        let link = format!("link=\"{}\"", stdout(&made).trim());
+        let [of_file, of_link] = ["src=run.json", &link].map(|source| {
+            notes.write("a.md", format!("<raft-cluster {source}></raft-cluster>"));
+            stdout(&notes.run("a.md", status)).replace("run.json: ", "")
+        });
+        assert_eq!(of_link, of_file);
+    }
 }
 
 #[test]

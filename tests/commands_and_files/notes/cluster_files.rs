@@ -88,28 +88,16 @@ fn each_encoding_is_read_as_the_element_reads_it() {
 }
 
 #[test]
-fn a_solution_gets_a_warning_from_the_command_and_from_the_adapters() {
+fn a_solution_gets_a_warning_if_the_notes_are_only_checked() {
     let notes = Notes::with("src/a.md", tag("/a.json"));
     notes.write("src/a.json", EXERCISE);
     // This file has the same name, but is not published.
     notes.write("a.json", VALID);
-    let chapter = json!({ "Chapter": { "path": "a.md", "content": tag("/a.json") } });
-    let context = json!({ "renderer": "html", "root": notes.0.path() });
-    let book = json!([context, { "items": [chapter] }]);
-    // pandoc may run in any folder of a site, so a file that is not found there gets no warning.
-    let html = tag("src/a.json") + &tag("/elsewhere.json");
-    let document = json!({ "meta": {}, "blocks": [{ "t": "RawBlock", "c": ["html", html] }] });
-    let of_pandoc = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
-    let in_book = adapt_in(&notes, command().args(["notes", "--mdbook"]), &book);
-    let in_document = adapt_in(&notes, command().arg("html").envs(of_pandoc), &document);
-    for said in [
-        stdout(&notes.run("src", 0)),
-        stderr(&in_book),
-        stderr(&in_document),
-    ] {
-        assert_eq!(said.matches("warning: ").count(), 1, "{said}");
-        assert!(said.contains("a.json holds a task's `solution`"), "{said}");
-    }
+    let said = warnings(&notes, "src");
+    assert!(
+        matches!(&said[..], [it] if it.contains("a.json holds a task's `solution`")),
+        "{said:?}"
+    );
     let public = raftarium_runs::lesson::Lesson::from_json(EXERCISE).unwrap();
     let public = serde_json::to_string(&public.without_solutions()).unwrap();
     notes.write("src/a.json", public);
@@ -164,17 +152,16 @@ fn a_file_outside_the_notes_is_not_checked_in_place_of_their_own() {
     assert_eq!(warnings(&notes, "course/docs"), [""; 0]);
 }
 
-/// Returns the text of the chapter `week/a.md` after the preprocessor.
-fn in_book(notes: &Notes, text: &str) -> String {
+/// Returns the text of the chapter `week/a.md` after the preprocessor, and the number of warnings.
+fn in_book(notes: &Notes, site_url: Option<&str>, text: &str) -> (String, usize) {
     let chapter = json!({ "Chapter": { "path": "week/a.md", "content": text } });
-    let context = json!({ "renderer": "html", "root": notes.0.path() });
+    let config = json!({ "output": { "html": { "site-url": site_url } } });
+    let context = json!({ "renderer": "html", "root": notes.0.path(), "config": config });
     let book = json!([context, { "items": [chapter] }]);
     let output = adapt_in(notes, command().args(["notes", "--mdbook"]), &book);
     let book: Value = stdout(&output).parse().unwrap();
-    book["items"][0]["Chapter"]["content"]
-        .as_str()
-        .unwrap()
-        .into()
+    let text = book["items"][0]["Chapter"]["content"].as_str().unwrap();
+    (text.into(), stderr(&output).matches(": warning: ").count())
 }
 
 #[test]
@@ -187,21 +174,45 @@ fn a_book_gets_each_file_inside_its_tag() {
     };
     let data = Base64::encode_string(VALID.as_bytes());
     let expected = chapter(&format!("src=\"data:application/json;base64,{data}\""));
-    for src in [
-        "src=a.json",
-        "SRC = '/week/a.json'",
-        "src=\"/course/week/a.json?a&amp;b\"",
-        "src=\"../week/a.json\"",
+    for (site_url, src) in [
+        (None, "src=a.json"),
+        (None, "SRC = '/week/a.json'"),
+        (None, "src=\"../week/a.json\""),
+        (Some("/course/"), "src=a.json"),
+        (Some("/course/"), "src=\"/course/week/a.json?a&amp;b\""),
+        (Some("/my course"), "src=\"/my%20course/week/a.json\""),
+        (Some("https://example.edu/a/b/"), "src=/a/b/week/a.json"),
     ] {
-        assert_eq!(in_book(&notes, &chapter(src)), expected, "{src}");
+        assert_eq!(
+            in_book(&notes, site_url, &chapter(src)).0,
+            expected,
+            "{src}"
+        );
     }
 }
 
 #[test]
-fn a_book_gets_no_file_that_it_does_not_publish() {
+fn a_book_gets_only_the_file_that_an_address_names() {
     let notes = Notes::with("draft.json", VALID);
-    notes.write("src/week/a.md", "");
-    for address in ["/draft.json", "../../draft.json", "missing.json"] {
-        assert_eq!(in_book(&notes, &tag(address)), tag(address));
+    for file in ["src/a.json", "src/week/b.json", "src/static/c.json"] {
+        notes.write(file, VALID);
+    }
+    let course = Some("/course/");
+    for (site_url, address, warning_count) in [
+        (None, "/draft.json", 1),
+        (None, "missing.json", 1),
+        (None, "/course/a.json", 1),
+        (None, "/b.json", 1),
+        (None, "../b.json", 1),
+        (None, "/c.json", 1),
+        (None, "../../draft.json", 0),
+        (course, "/course/week/a.json", 1),
+        (course, "/last-year/a.json", 0),
+        (course, "/course-2/a.json", 0),
+        (course, "/course/../a.json", 0),
+        (course, "/a.json", 0),
+    ] {
+        let built = in_book(&notes, site_url, &tag(address));
+        assert_eq!(built, (tag(address), warning_count), "{address}");
     }
 }

@@ -138,6 +138,119 @@ fn the_variables_of_a_hook_do_not_lead_to_another_repository() {
 }
 
 #[test]
+fn the_users_settings_in_the_environment_count() {
+    let notes = Notes::in_repository(&[("home/mine", "*.key"), ("course/a.key", "1")]);
+    let numbered = [
+        ("GIT_CONFIG_COUNT", "1"),
+        ("GIT_CONFIG_KEY_0", "core.excludesFile"),
+        ("GIT_CONFIG_VALUE_0", "~/mine"),
+    ];
+    let of_alias = [("GIT_CONFIG_PARAMETERS", "'core.excludesFile=~/mine'")];
+    for variables in [&numbered[..], &of_alias] {
+        notes.copy("course", variables, 0);
+        assert_eq!(notes.published(), ["a.md"]);
+    }
+}
+
+const COMMIT: &str =
+    "-c user.name=A -c user.email=a@example.invalid commit --quiet --message=Notes";
+
+/// Returns a checkout that has only `notes/one`, and in cone mode the files of the folders around it.
+fn sparse(options: &str) -> Notes {
+    let notes = Notes::in_repository(&[
+        ("course/.gitignore", "solutions/"),
+        ("course/notes/one/a.md", &table(TABLE)),
+        ("course/notes/two/.gitignore", "*.key"),
+    ]);
+    notes.git("-C course add --all");
+    notes.git(&format!("-C course {COMMIT}"));
+    notes.git(&format!(
+        "-C course sparse-checkout set {options} notes/one"
+    ));
+    notes.write("course/notes/one/solutions/exam.txt", "1");
+    notes
+}
+
+#[test]
+fn a_sparse_checkout_is_refused_until_it_has_each_gitignore_that_applies() {
+    for (options, private) in [
+        ("--no-cone", None),
+        ("--cone", Some("course/notes/two/a.key")),
+        ("--cone --sparse-index", Some("course/notes/two/a.key")),
+    ] {
+        let notes = sparse(options);
+        if let Some(file) = private {
+            notes.copy("course/notes", &[], 0);
+            assert_eq!(notes.published(), ["one/a.md"], "{options}");
+            fs::remove_dir_all(notes.path("out")).unwrap();
+            notes.write(file, "2");
+        }
+        let refused = notes.copy("course/notes", &[], 2);
+        assert!(!notes.path("out").exists());
+        let cure = stderr(&refused).rsplit('`').nth(1).unwrap();
+        notes.git(&cure.replacen("git", "-C course/notes", 1).replace('"', ""));
+        notes.copy("course/notes", &[], 0);
+        assert_eq!(notes.published(), ["one/a.md"], "{options}");
+    }
+}
+
+#[test]
+fn a_partial_clone_fetches_nothing() {
+    let notes = sparse("--cone --sparse-index");
+    // Git needs this tree to expand the index.
+    let mut git = notes.isolated(Command::new("git"));
+    git.args(["-C", "course", "rev-parse", "HEAD:notes/two"]);
+    let tree = git.output().unwrap();
+    let (folder, name) = stdout(&tree).trim().split_at(2);
+    notes.remove(&format!("course/.git/objects/{folder}/{name}"));
+    let remote = format!(
+        "[remote \"origin\"]\nurl = {}\npromisor = true\nuploadpack = \"touch started; false\"\n",
+        notes.path("course").display()
+    );
+    notes.write(
+        "course/.git/config",
+        notes.read("course/.git/config") + &remote,
+    );
+    notes.copy("course/notes", &[], 2);
+    assert!(!notes.path("course/started").exists());
+}
+
+#[test]
+fn git_runs_equally_often_for_few_and_for_many_files() {
+    let runs = [3, 100].map(|count| {
+        let notes = Notes::in_repository(&[("course/.gitignore", "*.png")]);
+        let files =
+            (0..count).flat_map(|n| ["png", "txt"].map(|end| format!("course/{n}/a.{end}")));
+        let files: Vec<String> = files.collect();
+        for file in &files {
+            notes.write(file, "1");
+        }
+        let trace = notes.path("trace");
+        let variables = [("GIT_TRACE", trace.to_str().unwrap())];
+        notes.copy(&format!("course/a.md {}", files.join(" ")), &variables, 0);
+        // A later run asks about each file that it does not name, and deletes those that have become private.
+        notes.write("course/.gitignore", "*.png\n/1/");
+        let output = notes.copy("course/a.md", &variables, 0);
+        assert!(
+            stdout(&output).contains("private: 1/a.txt.\n"),
+            "{output:?}"
+        );
+        assert_eq!(notes.published().len(), files.len());
+        notes.read("trace").matches("built-in: git").count()
+    });
+    assert!(runs[0] > 0 && runs[0] == runs[1], "{runs:?}");
+}
+
+#[test]
+fn git_does_not_search_the_other_folders_beside_named_pages() {
+    let notes = Notes::in_repository(&[("course/b.md", "Text"), ("course/other/a.txt", "1")]);
+    // Git would warn of this link.
+    notes.link("course/other/.gitignore", "a.txt");
+    notes.copy("course/a.md course/b.md", &[], 0);
+    assert_eq!(notes.published(), ["a.md", "b.md"]);
+}
+
+#[test]
 fn a_repository_cannot_make_git_start_a_program() {
     let notes = Notes::in_repository(&[]);
     notes.write(

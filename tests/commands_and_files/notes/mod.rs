@@ -13,6 +13,7 @@ mod in_browsers;
 mod live;
 mod private;
 mod shared_cases;
+mod solutions;
 mod withdrawn;
 
 use std::fs;

@@ -51,6 +51,11 @@ test("a wrong figure says so, and no other does", async ({ page }) => {
     await expect(cluster.getByRole("alert")).toHaveCount(0);
   });
 
+  await test.step("a tag's seed counts as the figure's", async () => {
+    await rehost(page, tag({ ...WRONG, seed: undefined }, 'seed="1"'));
+    await expect(cluster.getByRole("alert")).toContainText(/Step 2.*log_truncated/);
+  });
+
   await test.step("a figure without a seed, a refused action and a misplaced field get only warnings", async () => {
     warnings.length = 0;
     const actions = [{ at_us: 0, do: { restart: { replica: 1 } } }];

@@ -198,7 +198,7 @@ test("the scenario's own caption stays at its move in a figure for the guide", (
   const steps = stepsOf(rows.filter(({ text, isRemoved }) => text && !isRemoved));
   expect(steps.map(({ at_us }) => at_us)).toEqual([0]);
   const figure = JSON.stringify({ title: "Mine", recording: lab.simulation.recording(), steps });
-  expect(checkFigure(figure, 1, true)).toEqual([]);
+  expect(checkFigure(figure, 1, true, false)).toEqual([]);
 });
 
 for (const seed of seeds(EVERY_CASE ? 3 : 1, 1)) {

@@ -6,9 +6,6 @@ use raftarium_sim::scenario::ScenarioError;
 
 use crate::blocks::Severity;
 
-const HAS_SOLUTION: &str = "holds a task's `solution` or `example`, which any reader could download. \
-    Publish a copy without those fields, or the exercise's link.";
-
 /// An error or a warning about a tag.
 pub(crate) struct TagFinding {
     pub(crate) severity: Severity,
@@ -44,6 +41,7 @@ pub(crate) struct TagShowing {
 pub(super) fn check(text: &str, tag: TagShowing) -> Result<Vec<TagFinding>, ScenarioError> {
     let showing = Showing {
         seed: tag.seed,
+        may_seed_differ: false,
         is_guided: tag
             .names_guide
             .unwrap_or_else(|| Lesson::read(text).is_ok()),
@@ -59,13 +57,4 @@ pub(super) fn check(text: &str, tag: TagShowing) -> Result<Vec<TagFinding>, Scen
         all.push(TagFinding { severity, message });
     }
     Ok(all)
-}
-
-/// Returns a warning if a text is a lesson whose tasks have a `solution` or an `example`. `holder` names the tag or the file.
-pub(super) fn solution_warning(text: &str, holder: &str) -> Option<TagFinding> {
-    is_lesson_with_solution(text).then(|| TagFinding::warning(format!("{holder} {HAS_SOLUTION}")))
-}
-
-pub(super) fn is_lesson_with_solution(text: &str) -> bool {
-    Lesson::read(text).is_ok_and(|lesson| lesson != lesson.without_solutions())
 }

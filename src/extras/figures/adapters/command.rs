@@ -24,6 +24,7 @@ use super::out::{ImageSettings, ImageStyle, PageImages};
 use super::pages::page::NotesPage;
 use super::pages::tag_mistakes::check_page;
 use super::report::{NotesReport, PageSettings};
+use super::solutions::SolutionRule;
 use super::sources::{self, NotesFile, Sources};
 use super::{AdapterError, Host, Verdict, left_out, live, mdbook};
 use crate::story::Layout;
@@ -46,7 +47,8 @@ pub struct Options {
     /// private files unless you name them, such as those that are hidden, ignored by Git or hold solutions.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// Draw the answers of every table and question, as for a sheet of solutions.
+    /// Draw the answers of every table and question, and publish the solutions of each tag's exercise, as for
+    /// self-study.
     #[arg(long, requires = "out")]
     answers: bool,
     /// The pictures' language, unless a page or a block names its own [default: en].
@@ -89,6 +91,14 @@ impl Options {
         }
     }
 
+    /// Returns the rule for a solution in a tag. `is_named` is true if it is in a file that an argument names.
+    fn solution_rule(&self, is_named: bool) -> SolutionRule {
+        if self.out.is_none() || (is_named && !self.answers) {
+            return SolutionRule::Warn;
+        }
+        SolutionRule::for_build(self.answers, "--answers")
+    }
+
     /// A file in the copy's folder is *foreign* if someone else has written or edited it.
     fn foreign_files(&self) -> ForeignFiles {
         if self.force {
@@ -124,15 +134,20 @@ fn check_notes(
         let reason = "this output cannot be printed; give a name instead of -";
         return Err(AdapterError::option("--out", reason));
     }
-    let sources = sources::list(host, &options.paths, options.out.is_some())?;
+    let mut sources = sources::list(host, &options.paths, options.out.is_some())?;
+    if options.answers && sources.has_private_exercises() {
+        for file in files_of_tags(host, &sources)? {
+            sources.permit_exercise(&file);
+        }
+    }
     let mut report = NotesReport::default();
     let mut copy = NotesCopy::default();
-    for source in &sources.files {
+    for source in sources.files.values() {
         check_file(host, source, &sources, options, &mut report, &mut copy)?;
     }
     if let Some(first) = sources
         .files
-        .iter()
+        .values()
         .find(|file| file.is_restructured_text())
     {
         report.warn(&first.path.to_string_lossy(), None, RST_IS_NOT_READ);
@@ -163,6 +178,19 @@ fn check_notes(
         writeln!(out, "{summary}")?;
     }
     report.exit()
+}
+
+/// Returns the paths in the copy to which the addresses in `src` lead. Any other exercise may be the next exam.
+fn files_of_tags(host: &dyn Host, sources: &Sources) -> Result<Vec<PathBuf>, AdapterError> {
+    let mut paths = Vec::new();
+    for source in sources.files.values() {
+        if let Some((page, _)) = source.read_if_page(host)? {
+            for file in check_page(&page, source.tag_syntax()).files {
+                paths.extend(left_out::target_of(&file.address, &source.relative));
+            }
+        }
+    }
+    Ok(paths)
 }
 
 fn print_findings(
@@ -218,16 +246,18 @@ fn check_file(
     }
     report.warn_of_fences(&name, &page);
     let tags = check_page(&page, source.tag_syntax());
-    report.record_tags(&name, &tags);
+    report.record_tags(&name, &tags, options.solution_rule(false));
     let depth = source.relative.components().count();
     let files = PageFiles {
         host,
         root: Path::new(""),
         notes: source.path.ancestors().nth(depth).unwrap_or(Path::new("")),
         page: &source.path,
+        site_address: None,
     };
+    let rule_for = |path: &Path| options.solution_rule(sources.is_named(host, path));
     for file in &tags.files {
-        if let Some(path) = files.check(file, &name, report)
+        if let Some(path) = files.check(file, &name, rule_for, report)
             && options.out.is_some()
         {
             left_out::warn_of_unnamed_file(host, file, &path, source, sources, report);

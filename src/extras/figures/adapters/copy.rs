@@ -86,7 +86,7 @@ impl NotesCopy {
         sources: &Sources,
         foreign_files: ForeignFiles,
     ) -> Result<Fates, AdapterError> {
-        let originals: BTreeSet<PathBuf> = (sources.files.iter())
+        let originals: BTreeSet<PathBuf> = (sources.files.values())
             .filter_map(|source| host.canonical(&source.path).ok())
             .collect();
         let names = self.checked_names(host, folder, &originals)?;

@@ -11,7 +11,14 @@ use std::path::{Path, PathBuf};
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::host::{GitCall, GitOutput};
+use super::left_out::shown;
 use super::{AdapterError, Host, PathKind};
+
+/// The most paths in one request. Git compares each file with each of them, and a command line is limited.
+const SCOPES_MAX: usize = 64;
+
+/// The local variables that hold the user's settings, and lead to no other repository.
+const SETTINGS_VARIABLES: [&str; 2] = ["GIT_CONFIG_COUNT", "GIT_CONFIG_PARAMETERS"];
 
 /// Git's answers so far. All paths are absolute, and have no symbolic link before their last name.
 pub(super) struct GitRules<'a> {
@@ -20,8 +27,11 @@ pub(super) struct GitRules<'a> {
     git: Option<Git<'a>>,
     /// The place of the rules for each folder's entries, if there are rules.
     tops: BTreeMap<PathBuf, Option<Top>>,
-    checked: BTreeSet<Top>,
-    listings: BTreeMap<Request, BTreeSet<Vec<u8>>>,
+    /// For each top that has been checked, the folders whose `.gitignore` is only in the index.
+    not_checked_out: BTreeMap<Top, BTreeSet<PathBuf>>,
+    /// The files and folders about which the caller will ask.
+    expected: BTreeSet<PathBuf>,
+    listings: BTreeMap<Request, Listing>,
 }
 
 /// The top folder of a repository, or outside one the outermost folder with a `.gitignore`. Such a file counts there
@@ -38,8 +48,14 @@ struct Request {
     top: Top,
     /// The folder below the top that the user has named. Neither it nor a folder around it counts as ignored.
     root: PathBuf,
-    /// The file or folder below the top that is listed.
-    scope: PathBuf,
+}
+
+/// The answers to a request.
+#[derive(Default)]
+struct Listing {
+    /// The files and folders below the top that Git has searched.
+    scopes: BTreeSet<PathBuf>,
+    files: BTreeSet<Vec<u8>>,
 }
 
 impl<'a> GitRules<'a> {
@@ -48,19 +64,20 @@ impl<'a> GitRules<'a> {
             host,
             git: None,
             tops: BTreeMap::new(),
-            checked: BTreeSet::new(),
+            not_checked_out: BTreeMap::new(),
+            expected: BTreeSet::new(),
             listings: BTreeMap::new(),
         }
     }
 
+    /// Announces questions about a path, and about all paths below it. One run of Git then answers many questions.
+    pub(super) fn expect(&mut self, path: PathBuf) {
+        self.expected.insert(path);
+    }
+
     /// True if Git ignores a path below `root`, or a folder between the two. A folder also counts as ignored if all
-    /// its files are. If the path is within `scope`, Git lists all of that at once, for the caller's next questions.
-    pub(super) fn ignores(
-        &mut self,
-        root: &Path,
-        scope: &Path,
-        path: &Path,
-    ) -> Result<bool, AdapterError> {
+    /// its files are.
+    pub(super) fn ignores(&mut self, root: &Path, path: &Path) -> Result<bool, AdapterError> {
         let Some(folder) = path.parent().filter(|_| path != root) else {
             return Ok(false);
         };
@@ -68,27 +85,35 @@ impl<'a> GitRules<'a> {
             return Ok(false);
         };
         // A nested repository has its own rules, but the rules around it may ignore all of it.
-        if top.folder.starts_with(root) && self.ignores(root, scope, &top.folder)? {
+        if top.folder.starts_with(root) && self.ignores(root, &top.folder)? {
             return Ok(true);
         }
+        let git = match &self.git {
+            Some(git) => git,
+            None => self.git.insert(Git::new(self.host, &top.folder)?),
+        };
+        if !self.not_checked_out.contains_key(&top) {
+            git.check(&top)?;
+            let folders = git.folders_with_rules_only_in_index(&top)?;
+            self.not_checked_out.insert(top.clone(), folders);
+        }
         let below_top = |path: &Path| path.strip_prefix(&top.folder).map_or_default(PathBuf::from);
+        if let Some(sparse) = around(&self.not_checked_out[&top], &below_top(folder)) {
+            return Err(rules_not_checked_out(&top, sparse));
+        }
         let request = Request {
             root: below_top(root),
-            scope: below_top(if path.starts_with(scope) { scope } else { path }),
             top: top.clone(),
         };
-        if !self.listings.contains_key(&request) {
-            let git = match &self.git {
-                Some(git) => git,
-                None => self.git.insert(Git::new(self.host, &top.folder)?),
-            };
-            if self.checked.insert(top.clone()) {
-                git.check(&top)?;
-            }
-            self.listings.insert(request.clone(), git.list(&request)?);
+        let listing = self.listings.entry(request.clone()).or_default();
+        if around(&listing.scopes, &below_top(path)).is_none() {
+            let start = top.folder.join(&request.root);
+            let scopes = scopes_for(path, &start, &self.expected);
+            let scopes = widened(scopes.into_iter().map(below_top).collect());
+            listing.files.extend(git.list(&request, &scopes)?);
+            listing.scopes.extend(scopes);
         }
-        let listed = &self.listings[&request];
-        let is_listed = |path: &Path| has_path(listed, &below_top(path));
+        let is_listed = |path: &Path| has_path(&listing.files, &below_top(path));
         // On macOS, Git prints “Ü” as one character, although the file's name may have two.
         let is_listed_composed = || {
             let composed = PathBuf::from(path.to_string_lossy().nfc().collect::<String>());
@@ -124,6 +149,50 @@ impl<'a> GitRules<'a> {
     }
 }
 
+/// Returns the member of a set that is this path, or a folder around it.
+fn around<'a>(set: &'a BTreeSet<PathBuf>, path: &Path) -> Option<&'a PathBuf> {
+    path.ancestors().find_map(|ancestor| set.get(ancestor))
+}
+
+/// Returns the files and folders within `start` to list for a question about `path`. All of `start` is listed only if
+/// it is expected, because a single page may lie in a home folder, which is large and has unreadable parts.
+fn scopes_for<'a>(
+    path: &'a Path,
+    start: &'a Path,
+    expected: &'a BTreeSet<PathBuf>,
+) -> Vec<&'a Path> {
+    if around(expected, start).is_some() {
+        vec![start]
+    } else if around(expected, path).is_some() {
+        let later = expected.range(start.to_owned()..).map(PathBuf::as_path);
+        later.take_while(|scope| scope.starts_with(start)).collect()
+    } else {
+        vec![path]
+    }
+}
+
+/// Replaces the longest paths by their folders, until few enough are left.
+fn widened(mut scopes: BTreeSet<PathBuf>) -> BTreeSet<PathBuf> {
+    while scopes.len() > SCOPES_MAX {
+        let depths = scopes.iter().map(|scope| scope.iter().count());
+        let depth = depths.max().unwrap_or(1) - 1;
+        let shortened = |scope: &PathBuf| scope.iter().take(depth).collect();
+        scopes = scopes.iter().map(shortened).collect();
+    }
+    scopes
+}
+
+/// Git obeys such a file, but only with the index, with which it would not apply its patterns to tracked files.
+fn rules_not_checked_out(top: &Top, folder: &Path) -> AdapterError {
+    let file = folder.join(".gitignore");
+    let reason = format!(
+        "this file says which files are private, but the sparse checkout leaves it out; check it out with \
+         `git sparse-checkout add`, or run `git restore --ignore-skip-worktree-bits \":/{}\"`",
+        shown(&file)
+    );
+    AdapterError::file(&top.folder.join(file), reason)
+}
+
 /// True if Git's list has this file, or a file in this folder.
 fn has_path(listed: &BTreeSet<Vec<u8>>, path: &Path) -> bool {
     let names: Vec<&[u8]> = path.iter().map(OsStr::as_encoded_bytes).collect();
@@ -151,6 +220,14 @@ fn refuse_utf_16(host: &dyn Host, file: &Path) -> Result<(), AdapterError> {
     Ok(())
 }
 
+/// The index with which Git runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Index {
+    /// No file is tracked, so the patterns count for all.
+    Empty,
+    Real,
+}
+
 /// The program Git.
 struct Git<'a> {
     host: &'a dyn Host,
@@ -171,13 +248,19 @@ impl<'a> Git<'a> {
             local_variables: Vec::new(),
             temporary,
         };
-        let names = git.run(folder, &["rev-parse".into(), "--local-env-vars".into()])?;
+        let names = git.run(
+            folder,
+            &["rev-parse".into(), "--local-env-vars".into()],
+            Index::Empty,
+        )?;
         git.local_variables = String::from_utf8_lossy(&names)
             .lines()
+            .filter(|name| !SETTINGS_VARIABLES.contains(name))
             .map(String::from)
             .collect();
         let init = ["init", "--quiet", "--bare", "--template="].map(OsString::from);
-        git.run(folder, &[&init[..], &[git.temporary().into()]].concat())?;
+        let init = [&init[..], &[git.temporary().into()]].concat();
+        git.run(folder, &init, Index::Empty)?;
         Ok(git)
     }
 
@@ -188,7 +271,7 @@ impl<'a> Git<'a> {
     /// Fails if Git would silently apply other rules than the author expects.
     fn check(&self, top: &Top) -> Result<(), AdapterError> {
         let answer = |words: &[&str]| -> Result<String, AdapterError> {
-            let output = self.run_at(top, words, &[])?;
+            let output = self.run_at(top, words, &[], Index::Empty)?;
             Ok(String::from_utf8_lossy(&output).trim_end().into())
         };
         if answer(&["rev-parse", "--is-inside-work-tree"])? != "true" {
@@ -207,9 +290,42 @@ impl<'a> Git<'a> {
         refuse_utf_16(self.host, &top.folder.join(users))
     }
 
-    /// Returns the paths below the top that Git does not ignore. A nested repository is one path, which ends with `/`.
-    fn list(&self, request: &Request) -> Result<BTreeSet<Vec<u8>>, AdapterError> {
-        let Request { top, root, scope } = request;
+    /// Returns the folders below the top whose `.gitignore` a sparse checkout has left out.
+    fn folders_with_rules_only_in_index(
+        &self,
+        top: &Top,
+    ) -> Result<BTreeSet<PathBuf>, AdapterError> {
+        let mut folders = BTreeSet::new();
+        if !top.is_repository {
+            return Ok(folders);
+        }
+        // Git's hint about a sparse index would count as a warning.
+        let words = [
+            "-c",
+            "advice.sparseIndexExpanded=false",
+            "ls-files",
+            "-z",
+            "-t",
+        ];
+        let entries = self.run_at(top, &words, &[], Index::Real)?;
+        for entry in String::from_utf8_lossy(&entries).split('\0') {
+            if let Some(file) = entry.strip_prefix("S ").map(Path::new)
+                && file.ends_with(".gitignore")
+                && !self.host.exists(&top.folder.join(file))
+            {
+                folders.extend(file.parent().map(PathBuf::from));
+            }
+        }
+        Ok(folders)
+    }
+
+    /// Returns the paths within the scopes that Git does not ignore. A nested repository is one path, which ends with `/`.
+    fn list(
+        &self,
+        request: &Request,
+        scopes: &BTreeSet<PathBuf>,
+    ) -> Result<Vec<Vec<u8>>, AdapterError> {
+        let Request { top, root } = request;
         let mut more = Vec::new();
         let mut pattern = String::from("!");
         for name in root {
@@ -222,11 +338,13 @@ impl<'a> Git<'a> {
             }
             more.extend(["-x".into(), pattern.clone().into()]);
         }
-        more.extend(["--".into(), Path::new(".").join(scope).into()]);
+        more.push("--".into());
+        more.extend(scopes.iter().map(|scope| Path::new(".").join(scope).into()));
         let names = self.run_at(
             top,
             &["ls-files", "-z", "--others", "--exclude-standard"],
             &more,
+            Index::Empty,
         )?;
         Ok(names.split(|&byte| byte == 0).map(Vec::from).collect())
     }
@@ -236,6 +354,7 @@ impl<'a> Git<'a> {
         top: &Top,
         words: &[&str],
         more: &[OsString],
+        index: Index,
     ) -> Result<Vec<u8>, AdapterError> {
         // Notes may come in an archive, whose repository must not choose a program to run.
         let mut arguments =
@@ -250,18 +369,27 @@ impl<'a> Git<'a> {
         }
         arguments.extend(words.iter().map(OsString::from));
         arguments.extend_from_slice(more);
-        self.run(&top.folder, &arguments)
+        self.run(&top.folder, &arguments, index)
     }
 
     /// Returns Git's output. A warning is an error too: Git only warns of a `.gitignore` that it cannot read, and then
     /// lists the private files.
-    fn run(&self, folder: &Path, arguments: &[OsString]) -> Result<Vec<u8>, AdapterError> {
+    fn run(
+        &self,
+        folder: &Path,
+        arguments: &[OsString],
+        index: Index,
+    ) -> Result<Vec<u8>, AdapterError> {
+        // A partial clone would fetch its missing objects, with a program that the repository chooses.
+        let mut variables = vec![("GIT_ALLOW_PROTOCOL", OsString::new())];
+        if index == Index::Empty {
+            variables.push(("GIT_INDEX_FILE", self.temporary().join("no-index").into()));
+        }
         let call = GitCall {
             folder,
             arguments,
             without_variables: &self.local_variables,
-            // Without an index, no file is tracked, so the patterns count for all.
-            index_file: &self.temporary().join("no-index"),
+            variables: &variables,
         };
         let cause = match self.host.run_git(&call) {
             Ok(GitOutput {

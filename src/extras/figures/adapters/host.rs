@@ -73,8 +73,8 @@ pub struct GitCall<'a> {
     pub arguments: &'a [OsString],
     /// The variables of the environment that Git must not get.
     pub without_variables: &'a [String],
-    /// The value of `GIT_INDEX_FILE`.
-    pub index_file: &'a Path,
+    /// The names and values of the variables that Git gets in any case.
+    pub variables: &'a [(&'a str, OsString)],
 }
 
 /// The result of a [`GitCall`].

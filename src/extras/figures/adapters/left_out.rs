@@ -20,9 +20,9 @@ const NAMES_MAX: usize = 10;
 /// Returns the line that says what is left out, unless nothing is.
 pub(super) fn summary(sources: &Sources) -> Option<String> {
     let mut groups: BTreeMap<Privacy, Vec<String>> = BTreeMap::new();
-    for entry in &sources.left_out {
+    for (path, entry) in &sources.left_out {
         let end = if entry.is_folder { "/" } else { "" };
-        let name = shown(&entry.path) + end;
+        let name = shown(path) + end;
         groups.entry(entry.privacy).or_default().push(name);
     }
     let mut parts = Vec::new();
@@ -51,16 +51,14 @@ pub(super) fn warn_of_references(
         let Some(target) = target_of(&reference.address, &source.relative) else {
             continue;
         };
-        let mut left_out = sources.left_out.iter();
         // The user may have named some files of a private folder.
-        let is_copied = |file: &NotesFile| file.relative.starts_with(&target);
-        if let Some(entry) = left_out.find(|entry| target.starts_with(&entry.path))
-            && !sources.files.iter().any(is_copied)
+        if let Some(privacy) = sources.privacy_of(&target)
+            && !sources.has_file_within(&target)
         {
             let message = format!(
                 "{} is not copied, because it is {}. To publish it, name it in the command.",
                 shown(&target),
-                entry.privacy.words()
+                privacy.words()
             );
             report.warn(
                 &source.path.to_string_lossy(),
@@ -71,8 +69,8 @@ pub(super) fn warn_of_references(
     }
 }
 
-/// Warns of a cluster's file, found at `path`, that no argument names or contains. A generator may supply a file at
-/// the site's root, and a private file has its own warning.
+/// Warns of a cluster's file, found at `path`, that the copy lacks. A generator may supply a file at the site's
+/// root, and an address that leads to a private file has its own warning.
 pub(super) fn warn_of_unnamed_file(
     host: &dyn Host,
     file: &ClusterFile,
@@ -81,15 +79,13 @@ pub(super) fn warn_of_unnamed_file(
     sources: &Sources,
     report: &mut NotesReport,
 ) {
-    let is_private = target_of(&file.address, &source.relative).is_some_and(|target| {
-        let mut left_out = sources.left_out.iter();
-        left_out.any(|entry| target.starts_with(&entry.path))
-    });
-    let real = host.canonical(path).ok();
-    let is_copied = sources.files.iter().any(|other| {
-        other.path.file_name() == path.file_name() && host.canonical(&other.path).ok() == real
-    });
-    if !file.address.starts_with('/') && !is_private && !is_copied {
+    let is_private = target_of(&file.address, &source.relative)
+        .is_some_and(|target| sources.privacy_of(&target).is_some());
+    let is_missing = match sources.place_of(host, path) {
+        Some(place) => !sources.files.contains_key(place),
+        None => !file.address.starts_with('/'),
+    };
+    if is_missing && !is_private {
         let message = format!(
             "{} is not copied. To publish it, name it in the command.",
             path.to_string_lossy().replace(char::is_control, " ")
@@ -99,7 +95,7 @@ pub(super) fn warn_of_unnamed_file(
 }
 
 /// Returns the path within the copy to which an address in this page leads.
-fn target_of(address: &str, page: &Path) -> Option<PathBuf> {
+pub(super) fn target_of(address: &str, page: &Path) -> Option<PathBuf> {
     let path = address.split(['?', '#']).next()?;
     if path.is_empty() || path.contains(':') || path.starts_with("//") {
         return None;

@@ -8,7 +8,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use super::left_out::shown;
-use super::manifest::{Checksums, CopyManifest, Origin};
+use super::manifest::{Checksums, CopyManifest, Origin, RealNames};
 use super::private::PrivacyCheck;
 use super::sources::Sources;
 use super::{AdapterError, Host, PathKind};
@@ -62,14 +62,29 @@ impl Leftovers<'_> {
     /// Decides the fate of each leftover, and changes no file yet, because a question to Git may still fail.
     pub(super) fn fates(&self, manifest: &mut CopyManifest) -> Result<Fates, AdapterError> {
         let mut privacy = PrivacyCheck::new(self.host);
-        let mut fates = Fates::default();
+        let mut names = RealNames::new(self.host, &self.sources.base);
+        let mut leftovers = Vec::new();
         for file in manifest.files().collect::<Vec<_>>() {
             if self.written.contains(file.as_path()) {
                 continue;
             }
             if !is_file(self.host, &self.folder.join(&file))? {
                 manifest.forget(&file);
-            } else if let Some(fate) = self.fate_of(&file, manifest, &mut privacy)? {
+                continue;
+            }
+            let origin = manifest.origin(self.folder, &file, &mut names);
+            for Origin { source, root } in origin.iter().flat_map(|it| self.origins_of(&file, it)) {
+                privacy.expect(&root, &source);
+            }
+            leftovers.push((file, origin));
+        }
+        let mut fates = Fates::default();
+        for (file, origin) in leftovers {
+            let fate = match origin {
+                Some(origin) => self.fate_of(&file, &origin, manifest, &mut privacy)?,
+                None => Some(Fate::KeptWithoutSource),
+            };
+            if let Some(fate) = fate {
                 fates.0.entry(fate).or_default().push(file);
             }
         }
@@ -93,12 +108,10 @@ impl Leftovers<'_> {
     fn fate_of(
         &self,
         file: &Path,
+        origin: &Origin,
         manifest: &CopyManifest,
         privacy: &mut PrivacyCheck,
     ) -> Result<Option<Fate>, AdapterError> {
-        let Some(origin) = manifest.origin(self.host, self.folder, &self.sources.base, file) else {
-            return Ok(Some(Fate::KeptWithoutSource));
-        };
         // If even the folder around the notes is missing, they may have moved, or lie on a drive that is not mounted.
         let is_out_of_reach = !origin.root.parent().is_none_or(|it| self.host.exists(it));
         if self.is_withdrawn(file, origin, privacy)? {
@@ -106,8 +119,7 @@ impl Leftovers<'_> {
                 return Ok(Some(Fate::KeptWithoutSource));
             }
         } else {
-            let mut left_out = self.sources.left_out.iter();
-            let is_private = left_out.any(|entry| file.starts_with(&entry.path));
+            let is_private = self.sources.privacy_of(file).is_some();
             return Ok(is_private.then_some(Fate::KeptAsNamed));
         }
         let target = self.folder.join(file);
@@ -130,23 +142,25 @@ impl Leftovers<'_> {
     fn is_withdrawn(
         &self,
         file: &Path,
-        recorded: Origin,
+        recorded: &Origin,
         privacy: &mut PrivacyCheck,
     ) -> Result<bool, AdapterError> {
-        // A picture lies beside its page.
-        let page = file.with_file_name(recorded.source.file_name().unwrap_or_default());
-        if self.written.contains(page.as_path()) {
+        if self.written.contains(page_of(file, recorded).as_path()) {
             // The page no longer has this picture.
             return Ok(true);
         }
-        // The notes or the copy may have moved to another folder.
-        let moved = recorded.moved_to(self.sources.base.join(page));
-        for Origin { source, root } in [recorded, moved] {
+        for Origin { source, root } in self.origins_of(file, recorded) {
             if is_file(self.host, &source)? {
                 return Ok(privacy.within(&root, &source)?.is_some());
             }
         }
         Ok(true)
+    }
+
+    /// Returns the possible origins of a file. The notes or the copy may have moved to another folder.
+    fn origins_of(&self, file: &Path, recorded: &Origin) -> [Origin; 2] {
+        let moved = recorded.moved_to(self.sources.base.join(page_of(file, recorded)));
+        [recorded.clone(), moved]
     }
 
     /// Deletes a file, and the folders that this leaves empty.
@@ -160,6 +174,11 @@ impl Leftovers<'_> {
         }
         Ok(())
     }
+}
+
+/// Returns the path that a file's source has in the copy. A picture lies beside its page.
+fn page_of(file: &Path, origin: &Origin) -> PathBuf {
+    file.with_file_name(origin.source.file_name().unwrap_or_default())
 }
 
 /// Fails if that is unknown, because a source that we may not see is not gone.

@@ -79,20 +79,19 @@ impl CopyManifest {
     }
 
     /// Returns a file's origin, if it is recorded and its folders can be found. `folder` is the canonical path of the
-    /// copy, and `base` holds this run's notes.
+    /// copy.
     pub(super) fn origin(
         &self,
-        host: &dyn Host,
         folder: &Path,
-        base: &Path,
         relative: &Path,
+        names: &mut RealNames,
     ) -> Option<Origin> {
         let Entry::WithOrigin { source, root, .. } = self.entries.get(&key_of(relative))? else {
             return None;
         };
         Some(Origin {
-            source: with_real_names(host, &resolved(folder, source)?, base)?,
-            root: with_real_names(host, &resolved(folder, root)?, base)?,
+            source: names.restored(&resolved(folder, source)?)?,
+            root: names.restored(&resolved(folder, root)?)?,
         })
     }
 
@@ -210,25 +209,54 @@ fn alias(name: &OsStr) -> String {
     format!("{ALIAS_MARK}{checksum:016x}")
 }
 
-/// Replaces each alias in a path. If no folder has that alias any more, the result does not exist either.
-///
-/// A folder such as `/home` may forbid a listing. The result is then nothing, unless `base` has the name.
-fn with_real_names(host: &dyn Host, path: &Path, base: &Path) -> Option<PathBuf> {
-    let mut real = PathBuf::new();
-    for name in path {
-        let has_alias = |other: &&OsStr| *name == *alias(other);
-        if !name.to_string_lossy().starts_with(ALIAS_MARK) {
-            real.push(name);
-        } else if let Some(known) = base.iter().find(has_alias) {
-            real.push(known);
-        } else {
-            let listed = match host.names_in(&real) {
+/// Finds the names for which aliases stand, and lists each folder only once.
+pub(super) struct RealNames<'a> {
+    host: &'a dyn Host,
+    /// The folder that holds this run's notes.
+    base: &'a Path,
+    /// The names in each folder by their aliases, unless the folder forbids a listing.
+    listings: BTreeMap<PathBuf, Option<BTreeMap<String, OsString>>>,
+}
+
+impl<'a> RealNames<'a> {
+    pub(super) fn new(host: &'a dyn Host, base: &'a Path) -> Self {
+        Self {
+            host,
+            base,
+            listings: BTreeMap::new(),
+        }
+    }
+
+    /// Replaces each alias in a path. If no folder has that alias any more, the result does not exist either.
+    ///
+    /// A folder such as `/home` may forbid a listing. The result is then nothing, unless the base has the name.
+    fn restored(&mut self, path: &Path) -> Option<PathBuf> {
+        let mut real = PathBuf::new();
+        for name in path {
+            let written = name.to_string_lossy();
+            if !written.starts_with(ALIAS_MARK) {
+                real.push(name);
+            } else if let Some(known) = self.base.iter().find(|other| alias(other) == written) {
+                real.push(known);
+            } else {
+                let found = self.listing(&real)?.get(&*written);
+                real.push(found.map_or(name, OsString::as_os_str));
+            }
+        }
+        Some(real)
+    }
+
+    fn listing(&mut self, folder: &Path) -> Option<&BTreeMap<String, OsString>> {
+        let list = || {
+            let names = match self.host.names_in(folder) {
                 Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
                 listed => listed.ok()?,
             };
-            let found = listed.iter().map(OsString::as_os_str).find(has_alias);
-            real.push(found.unwrap_or(name));
-        }
+            Some(names.into_iter().map(|name| (alias(&name), name)).collect())
+        };
+        self.listings
+            .entry(folder.into())
+            .or_insert_with(list)
+            .as_ref()
     }
-    Some(real)
 }

@@ -11,16 +11,20 @@
 //! *Findings* are errors and warnings. *Tags* are our HTML elements, such as `<raft-cluster>`. They work only in a page
 //! that loads our *script*, the JavaScript file that runs clusters in the reader's browser.
 
+use std::path::{Path, PathBuf};
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::cluster_files::PageFiles;
 use super::live::script::{self, PublishedSite};
 use super::live::tags;
 use super::pages::markdown;
 use super::pages::page::NotesPage;
-use super::pages::tag_mistakes::{TagSyntax, check_html};
+use super::pages::tag_mistakes::{CheckedTags, TagSyntax, check_html};
 use super::pages::tags::waiting_in_html;
 use super::report::{NotesReport, PageSettings};
+use super::solutions::SolutionRule;
 use super::{AdapterError, Host};
 use crate::blocks::Html;
 use crate::translation::Language;
@@ -33,6 +37,8 @@ pub struct Request {
     file: String,
     lang: String,
     layout: Option<String>,
+    #[serde(default)]
+    answers: bool,
     /// The address of the script that runs live clusters. It is `false` or null if there is none.
     #[serde(default)]
     script: Value,
@@ -43,9 +49,15 @@ pub struct Request {
 enum Task {
     /// Draw a code block whose opening fence is in this line. The line is 0 if the block's text is a file of its own.
     Block { markdown: String, line: usize },
-    /// Warn of the mistakes in the tags of this HTML, which may become a template of Vue.
+    /// Warn of the mistakes in the tags of this HTML, which may become a template of Vue. The page's path begins at
+    /// the site's sources, if the site is known.
     #[serde(rename_all = "camelCase")]
-    CheckTags { html: String, is_for_vue: bool },
+    CheckTags {
+        html: String,
+        is_for_vue: bool,
+        page: PathBuf,
+        site: Option<PublishedSite>,
+    },
     /// Return the markup that loads the script for the tags in this HTML, or else warn with this advice.
     Tags { html: String, advice: String },
     /// Check the author's `script`, and return the address to use. Most generators say nothing about their site.
@@ -71,13 +83,24 @@ pub fn answer(host: &dyn Host, request: &Request) -> Result<Answer, AdapterError
     let mut report = NotesReport::default();
     let result = match &request.task {
         Task::Block { markdown, line } => request.draw(&read_at(markdown, *line), &mut report)?,
-        Task::CheckTags { html, is_for_vue } => {
+        Task::CheckTags {
+            html,
+            is_for_vue,
+            page,
+            site,
+        } => {
             let syntax = if *is_for_vue {
                 TagSyntax::SelfClosing
             } else {
                 TagSyntax::Html
             };
-            report.record_tags(&request.file, &check_html(html, syntax));
+            request.check_tags(
+                host,
+                &check_html(html, syntax),
+                page,
+                site.as_ref(),
+                &mut report,
+            );
             None
         }
         Task::Tags { html, advice } => request.load_for_tags(html, advice, &mut report),
@@ -115,6 +138,39 @@ impl Request {
         Ok(None)
     }
 
+    /// Reports the mistakes in a page's tags, and the solutions in their files.
+    fn check_tags(
+        &self,
+        host: &dyn Host,
+        tags: &CheckedTags,
+        page: &Path,
+        site: Option<&PublishedSite>,
+        report: &mut NotesReport,
+    ) {
+        let solutions =
+            SolutionRule::for_build(self.answers, "the plugin's option `answers: true`");
+        report.record_tags(&self.file, tags, solutions);
+        // A search for files must not go above the project.
+        let project = host.canonical(Path::new(".")).unwrap_or_default();
+        let page = page.strip_prefix(project).unwrap_or(page);
+        let here = Path::new("");
+        let notes = site.map_or(here, |site| &site.public_folder);
+        let files = PageFiles {
+            host,
+            root: here,
+            notes,
+            page: &notes.join(page),
+            site_address: site.map(|site| site.base.as_str()),
+        };
+        for file in &tags.files {
+            if let Some(path) = files.find(&file.address)
+                && let Some(finding) = files.solution_in(&path, solutions)
+            {
+                report.add(&self.file, Some(file.line), &finding);
+            }
+        }
+    }
+
     /// Returns the markup that loads the script, if the HTML has tags and does not load it already.
     fn load_for_tags(&self, html: &str, advice: &str, report: &mut NotesReport) -> Option<String> {
         let waiting = waiting_in_html(html);
@@ -140,8 +196,8 @@ impl Request {
         let invalid = |reason| AdapterError::option("Raftarium's option `layout`", reason);
         Ok(PageSettings {
             language: self.language(),
+            shows_answers: self.answers,
             layout: layout.parse().map_err(invalid)?,
-            ..PageSettings::default()
         })
     }
 

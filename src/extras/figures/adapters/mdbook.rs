@@ -22,6 +22,7 @@ use super::pages::page::{FoundBlock, NotesPage};
 use super::pages::tag_mistakes::{TagSyntax, check_page};
 use super::pages::tags::waiting_in_page;
 use super::report::{NotesReport, PageSettings};
+use super::solutions::SolutionRule;
 use super::{AdapterError, Host, Verdict, write_json};
 use crate::translation::Language;
 
@@ -80,6 +81,8 @@ struct Preprocessor<'a> {
     root: &'a Path,
     /// The folder of the chapters, within the root.
     source_folder: &'a Path,
+    /// The book's address on its server, from the setting `site-url`.
+    site_address: &'a str,
     /// Our script for browsers. It draws tags, and serves the button "Take over", which turns a figure into a live
     /// cluster.
     script: BookScript<'a>,
@@ -101,6 +104,9 @@ impl<'a> Preprocessor<'a> {
             host,
             root,
             source_folder,
+            site_address: context["config"]["output"]["html"]["site-url"]
+                .as_str()
+                .unwrap_or("/"),
             script: BookScript::new(host, root, source_folder, &context["config"]),
             renders_html: context["renderer"] == "html",
             has_seen_chapter: false,
@@ -165,17 +171,20 @@ impl<'a> Preprocessor<'a> {
             name += " with its includes";
         }
         let tags = check_page(page, TagSyntax::Html);
-        self.report.record_tags(&name, &tags);
+        let setting = "`answers = true` under [preprocessor.raftarium]";
+        let solutions = SolutionRule::for_build(self.settings.shows_answers, setting);
+        self.report.record_tags(&name, &tags, solutions);
         let files = PageFiles {
             host: self.host,
             root: self.root,
             notes: self.source_folder,
             page: file,
+            site_address: Some(self.site_address),
         };
         let mut text = String::new();
         let mut copied_until = 0;
         for file in &tags.files {
-            if let Some(path) = files.check(file, &name, &mut self.report)
+            if let Some(path) = files.check(file, &name, |_| solutions, &mut self.report)
                 && self.renders_html
                 && let Some(address) = files.as_data_address(&path)
             {

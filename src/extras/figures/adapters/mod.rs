@@ -15,6 +15,7 @@
 //! | `private`, `git_rules`, `left_out` | find and report the files that `--out` must not publish |
 //! | `pages` | finds the blocks in Markdown and HTML |
 //! | `cluster_files`, `cluster_figure` | find the files that clusters name in `src`, and check each cluster's figure |
+//! | `solutions` | recognises an exercise's solutions, which are published only on request |
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `out`, `copy`, `manifest`, `leftovers` | draw the images for `--out`, write the copy, and delete its withdrawn files |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
@@ -42,6 +43,7 @@ mod pages;
 pub mod pandoc;
 mod private;
 mod report;
+mod solutions;
 mod sources;
 mod walk;
 
@@ -55,7 +57,8 @@ pub use host::{GitCall, GitOutput, Host, PathKind};
 pub enum Verdict {
     /// There are at most warnings and doubts.
     Passed,
-    /// A line of a story cannot happen, a claim is false, or a cluster's figure has a mistake.
+    /// A line of a story cannot happen, a claim is false, a cluster's figure has a mistake, or a solution would be
+    /// published.
     Failed,
 }
 

@@ -3,6 +3,7 @@
 //! A file is private within a folder, its *root*. Only the path below that root counts, so a folder that the user names
 //! may itself be hidden or ignored.
 
+use std::io;
 use std::path::{Path, PathBuf};
 
 use super::cluster_files::reveals_solution;
@@ -17,7 +18,7 @@ pub(super) enum Privacy {
     Ignored,
     /// Its name ends in `~`, so an editor has kept an earlier draft in it.
     Backup,
-    /// It is a lesson's JSON file with a task's solution.
+    /// It is a lesson's JSON file with a task's solution, and no other reason applies.
     Solution,
     /// A symbolic link leads outside the root, or to a private file.
     Linked,
@@ -35,9 +36,8 @@ impl Privacy {
     }
 }
 
-/// A private file or folder that the copy leaves out.
+/// The facts about a private file or folder that the copy leaves out.
 pub(super) struct LeftOut {
-    pub(super) path: PathBuf,
     pub(super) is_folder: bool,
     pub(super) privacy: Privacy,
 }
@@ -54,77 +54,93 @@ impl<'a> PrivacyCheck<'a> {
         Self { host, git }
     }
 
+    /// Announces a call of [`within`](Self::within) for a path, and for the paths below it. Git then lists all
+    /// announced paths at once.
+    pub(super) fn expect(&mut self, root: &Path, path: &Path) {
+        // `within` reports any error.
+        if let Ok(place) = Place::of(self.host, root, path) {
+            self.git.expect(place.up_to_link);
+            self.git.expect(place.target);
+        }
+    }
+
     /// Returns the reason why an existing path is private, if it is. `path` begins with `root`.
     pub(super) fn within(
         &mut self,
         root: &Path,
         path: &Path,
     ) -> Result<Option<Privacy>, AdapterError> {
-        self.check(root, path, path)
-    }
-
-    /// Like [`within`](Self::within), for a caller that asks about every path below the root. Git then lists them at once.
-    pub(super) fn during_walk(
-        &mut self,
-        root: &Path,
-        path: &Path,
-    ) -> Result<Option<Privacy>, AdapterError> {
-        self.check(root, root, path)
-    }
-
-    fn check(
-        &mut self,
-        root: &Path,
-        scope: &Path,
-        path: &Path,
-    ) -> Result<Option<Privacy>, AdapterError> {
-        let unread = |error| AdapterError::unread(path, &error);
-        let real_root = self.host.canonical(root).map_err(unread)?;
-        let below_root = |path: &Path| -> PathBuf {
-            real_root
-                .iter()
-                .chain(path.strip_prefix(root).unwrap_or(path))
-                .collect()
-        };
-        let scope = below_root(scope);
-        let spelled = below_root(path);
-        if let Some(privacy) = self.by_names(&real_root, &spelled) {
+        let Place {
+            root,
+            spelled,
+            up_to_link,
+            target,
+        } = Place::of(self.host, root, path).map_err(|error| AdapterError::unread(path, &error))?;
+        if let Some(privacy) = by_names(&root, &spelled) {
             return Ok(Some(privacy));
         }
         // Git does not look through a link, so it is asked about the first link on the way, and then about the target.
-        let has_link = |path: &&Path| self.host.canonical(path).is_ok_and(|real| real != *path);
-        let first_link = spelled.ancestors().take_while(has_link).last();
-        if self
-            .git
-            .ignores(&real_root, &scope, first_link.unwrap_or(&spelled))?
-        {
+        if self.git.ignores(&root, &up_to_link)? {
             return Ok(Some(Privacy::Ignored));
         }
-        let target = self.host.canonical(path).map_err(unread)?;
-        let is_public = target == spelled
-            || target.starts_with(&real_root)
-                && self.by_names(&real_root, &target).is_none()
-                && !self.git.ignores(&real_root, &scope, &target)?;
-        Ok((!is_public).then_some(Privacy::Linked))
+        let has_public_target = target == spelled
+            || target.starts_with(&root)
+                && by_names(&root, &target).is_none()
+                && !self.has_solution(&root, &target)
+                && !self.git.ignores(&root, &target)?;
+        if !has_public_target {
+            return Ok(Some(Privacy::Linked));
+        }
+        Ok(self
+            .has_solution(&root, &spelled)
+            .then_some(Privacy::Solution))
     }
 
-    /// Tests each folder on the way from `root` to `end`, and then that end.
-    fn by_names(&self, root: &Path, end: &Path) -> Option<Privacy> {
-        let mut path = root.to_owned();
-        for name in end.strip_prefix(root).unwrap_or(end) {
-            path.push(name);
-            if name.as_encoded_bytes().starts_with(b".") {
-                return Some(Privacy::Hidden);
-            }
-            if name.as_encoded_bytes().ends_with(b"~") {
-                return Some(Privacy::Backup);
-            }
-            // Copies have names such as `sheet.json.bak`.
-            let is_json = name.to_string_lossy().to_lowercase().contains(".json");
-            if is_json && reveals_solution(self.host, &path) {
-                return Some(Privacy::Solution);
-            }
-        }
-        None
+    fn has_solution(&self, root: &Path, path: &Path) -> bool {
+        let name = path.file_name().unwrap_or_default();
+        // Copies have names such as `sheet.json.bak`.
+        let is_json = name.to_string_lossy().to_lowercase().contains(".json");
+        path != root && is_json && reveals_solution(self.host, path)
     }
+}
+
+/// The absolute forms of a path within its root.
+struct Place {
+    /// The root, without symbolic links.
+    root: PathBuf,
+    /// The path, with the links that it has below the root.
+    spelled: PathBuf,
+    /// The first of those links, or else the whole path.
+    up_to_link: PathBuf,
+    /// The path without links.
+    target: PathBuf,
+}
+
+impl Place {
+    fn of(host: &dyn Host, root: &Path, path: &Path) -> io::Result<Self> {
+        let below_root = path.strip_prefix(root).unwrap_or(path);
+        let root = host.canonical(root)?;
+        let spelled: PathBuf = root.iter().chain(below_root).collect();
+        let has_link = |path: &&Path| host.canonical(path).is_ok_and(|real| real != *path);
+        let first_link = spelled.ancestors().take_while(has_link).last();
+        Ok(Self {
+            root,
+            up_to_link: first_link.unwrap_or(&spelled).into(),
+            spelled,
+            target: host.canonical(path)?,
+        })
+    }
+}
+
+/// Tests the name of each folder on the way from `root` to `end`, and then that of the end.
+fn by_names(root: &Path, end: &Path) -> Option<Privacy> {
+    for name in end.strip_prefix(root).unwrap_or(end) {
+        if name.as_encoded_bytes().starts_with(b".") {
+            return Some(Privacy::Hidden);
+        }
+        if name.as_encoded_bytes().ends_with(b"~") {
+            return Some(Privacy::Backup);
+        }
+    }
+    None
 }

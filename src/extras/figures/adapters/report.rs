@@ -8,7 +8,7 @@
 //! |---|---|---|
 //! | `Doubt` | doubt | a line may not mean what it says |
 //! | `Warning` | warning | the result may not be what the author expects |
-//! | `Failure` | error | a line of a story cannot happen, a claim is false, or a cluster's figure has a mistake |
+//! | `Failure` | error | a line of a story cannot happen, a claim is false, a cluster's figure has a mistake, or a solution would be published |
 //! | `Invalid` | error | the block cannot be read or drawn, or the cluster cannot run |
 
 use std::io::{self, Write};
@@ -19,6 +19,7 @@ use serde::{Serialize, Serializer};
 use super::cluster_figure::TagFinding;
 use super::pages::page::{FoundBlock, NotesPage};
 use super::pages::tag_mistakes::CheckedTags;
+use super::solutions::SolutionRule;
 use super::{AdapterError, Verdict};
 use crate::blocks::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
 use crate::story::Layout;
@@ -101,10 +102,15 @@ impl NotesReport {
     }
 
     /// Adds the findings about tags, such as an unclosed one or an unknown scenario.
-    pub(super) fn record_tags(&mut self, file: &str, tags: &CheckedTags) {
+    pub(super) fn record_tags(&mut self, file: &str, tags: &CheckedTags, solutions: SolutionRule) {
         self.cluster_count += tags.cluster_count;
         for mistake in &tags.mistakes {
             self.add(file, Some(mistake.line), &mistake.finding);
+        }
+        if let Some(finding) = solutions.finding("This tag") {
+            for &line in &tags.solution_lines {
+                self.add(file, Some(line), &finding);
+            }
         }
     }
 

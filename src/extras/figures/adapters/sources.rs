@@ -4,7 +4,8 @@
 //!
 //! A *block* is a story or a table in a page. The *copy* is the folder that `raftarium notes --out` writes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
@@ -13,7 +14,7 @@ use super::pages::encoding::PageEncoding;
 use super::pages::page::NotesPage;
 use super::pages::tag_mistakes::TagSyntax;
 use super::pages::{html, markdown};
-use super::private::{LeftOut, PrivacyCheck};
+use super::private::{LeftOut, Privacy, PrivacyCheck};
 use super::walk::FolderWalk;
 use super::{AdapterError, Host, PathKind};
 
@@ -29,10 +30,62 @@ const HTML: [&str; 3] = ["html", "htm", "xhtml"];
 pub(super) struct Sources {
     /// The absolute path of the nearest folder that holds all arguments.
     pub(super) base: PathBuf,
-    /// Each file once, in the order of the paths.
-    pub(super) files: Vec<NotesFile>,
-    /// The private files and folders, with their paths below the base.
-    pub(super) left_out: Vec<LeftOut>,
+    /// Each file once, by its path in the copy.
+    pub(super) files: BTreeMap<PathBuf, NotesFile>,
+    /// The private files and folders, by their paths below the base.
+    pub(super) left_out: BTreeMap<PathBuf, LeftOut>,
+    /// The files that are left out only because they hold solutions, by the same paths.
+    exercises: BTreeMap<PathBuf, NotesFile>,
+    /// For a copy, the paths of all `files` and `exercises` in it, by their [`identity`].
+    places: BTreeMap<(PathBuf, OsString), PathBuf>,
+}
+
+impl Sources {
+    /// Returns the reason why a path in the copy, or the outermost folder around it, is left out.
+    pub(super) fn privacy_of(&self, relative: &Path) -> Option<Privacy> {
+        let entries = relative
+            .ancestors()
+            .filter_map(|path| self.left_out.get(path));
+        entries.last().map(|entry| entry.privacy)
+    }
+
+    /// True if the copy has this file, or a file in this folder.
+    pub(super) fn has_file_within(&self, relative: &Path) -> bool {
+        let next = self.files.range(relative.to_owned()..).next();
+        next.is_some_and(|(path, _)| path.starts_with(relative))
+    }
+
+    /// Returns the path that a file has in the copy, or would have if it held no solutions.
+    pub(super) fn place_of(&self, host: &dyn Host, path: &Path) -> Option<&Path> {
+        self.places
+            .get(&identity(host, path)?)
+            .map(PathBuf::as_path)
+    }
+
+    /// True if the copy has this file, because an argument names the file itself.
+    pub(super) fn is_named(&self, host: &dyn Host, path: &Path) -> bool {
+        let file = self
+            .place_of(host, path)
+            .and_then(|place| self.files.get(place));
+        file.is_some_and(|file| file.is_named)
+    }
+
+    /// Adds a file to the copy, if it was left out only because it holds solutions.
+    pub(super) fn permit_exercise(&mut self, relative: &Path) {
+        if let Some((relative, file)) = self.exercises.remove_entry(relative) {
+            self.left_out.remove(&relative);
+            self.files.insert(relative, file);
+        }
+    }
+
+    pub(super) fn has_private_exercises(&self) -> bool {
+        !self.exercises.is_empty()
+    }
+}
+
+/// Returns a file's canonical path and its name. A link of another name is another file in the copy.
+fn identity(host: &dyn Host, path: &Path) -> Option<(PathBuf, OsString)> {
+    Some((host.canonical(path).ok()?, path.file_name()?.into()))
 }
 
 /// One of the author's files: a page, or anything else that the copy needs.
@@ -42,6 +95,8 @@ pub(super) struct NotesFile {
     /// The path in the copy, which begins at the nearest folder that holds all sources.
     pub(super) relative: PathBuf,
     pub(super) origin: Origin,
+    /// True if an argument is this file, and not only a folder around it.
+    is_named: bool,
 }
 
 impl NotesFile {
@@ -118,43 +173,63 @@ pub(super) fn list(
         base = common_folder(&base, place, argument)?;
     }
 
-    // Two arguments may reach the same file by different paths. The first spelling is kept for messages.
+    let absolute = |at: usize, path: &Path| -> PathBuf {
+        let below = relative_to(folders[at], path);
+        places[at].components().chain(below.components()).collect()
+    };
+    let mut privacy = PrivacyCheck::new(host);
+    let mut named = BTreeSet::new();
+    for (at, argument) in arguments.iter().enumerate() {
+        let own = absolute(at, argument);
+        privacy.expect(&base, &own);
+        named.insert(own);
+    }
+
     let mut files = BTreeMap::new();
     let mut left_out = BTreeMap::new();
-    let mut named = Vec::new();
+    let mut exercises = BTreeMap::new();
     let mut walk = FolderWalk::new(host, is_for_copy);
-    let mut privacy = PrivacyCheck::new(host);
-    for ((argument, folder), place) in arguments.iter().zip(folders).zip(places) {
-        let absolute = |path: &Path| -> PathBuf {
-            let components = place
-                .components()
-                .chain(relative_to(folder, path).components());
-            components.collect()
-        };
-        let own = absolute(argument);
+    for (at, argument) in arguments.iter().enumerate() {
+        let own = absolute(at, argument);
         let is_private = is_for_copy && privacy.within(&base, &own)?.is_some();
         let root = if is_private { &own } else { &base };
-        for path in walk.files_at(argument)? {
-            let source = absolute(&path);
-            let relative = relative_to(&base, &source).to_owned();
+        let file_at = |path: PathBuf| {
+            let source = absolute(at, &path);
             let root = root.clone();
-            files.entry(relative.clone()).or_insert(NotesFile {
+            NotesFile {
                 path,
-                relative,
+                relative: relative_to(&base, &source).into(),
+                is_named: named.contains(&source),
                 origin: Origin { source, root },
-            });
+            }
+        };
+        for file in walk.files_at(argument)?.into_iter().map(file_at) {
+            // Two arguments may reach the same file by different paths. The first spelling is kept for messages.
+            files.entry(file.relative.clone()).or_insert(file);
         }
-        for mut entry in walk.left_out.drain(..) {
-            entry.path = relative_to(&base, &absolute(&entry.path)).into();
-            left_out.insert(entry.path.clone(), entry);
+        for (path, entry) in walk.left_out.drain(..) {
+            let file = file_at(path);
+            let relative = file.relative.clone();
+            if entry.privacy == Privacy::Solution {
+                exercises.insert(relative.clone(), file);
+            }
+            left_out.insert(relative, entry);
         }
-        named.push(own);
     }
     left_out.retain(|path, _| !files.contains_key(path) && !named.contains(&base.join(path)));
+    exercises.retain(|path, _| left_out.contains_key(path));
+    let mut places = BTreeMap::new();
+    if is_for_copy {
+        for (relative, file) in exercises.iter().chain(&files) {
+            places.extend(identity(host, &file.path).map(|key| (key, relative.clone())));
+        }
+    }
     Ok(Sources {
         base,
-        files: files.into_values().collect(),
-        left_out: left_out.into_values().collect(),
+        files,
+        left_out,
+        exercises,
+        places,
     })
 }
 
@@ -166,13 +241,14 @@ fn places_of(host: &dyn Host, folders: &[&Path]) -> Result<Vec<PathBuf>, Adapter
         let real = absolute(host, folder).map_err(|error| AdapterError::unread(folder, &error))?;
         real_paths.push(real);
     }
+    let known: BTreeSet<&PathBuf> = real_paths.iter().collect();
     let place_below = |outer: &Path, folder: &Path| {
         let real = absolute(host, outer).ok()?;
         let rest = relative_to(outer, folder).components();
         let leads_down = rest
             .clone()
             .all(|name| matches!(name, Component::Normal(_)));
-        (leads_down && real_paths.contains(&real)).then(|| real.components().chain(rest).collect())
+        (leads_down && known.contains(&real)).then(|| real.components().chain(rest).collect())
     };
     let places = folders.iter().zip(&real_paths).map(|(folder, real)| {
         let parents = folder.ancestors().skip(1);

@@ -28,7 +28,7 @@ pub(super) struct FolderWalk<'a> {
     /// The check for private files, if they are to be left out.
     privacy: Option<PrivacyCheck<'a>>,
     /// The private files and folders that were met, until the caller takes them.
-    pub(super) left_out: Vec<LeftOut>,
+    pub(super) left_out: Vec<(PathBuf, LeftOut)>,
 }
 
 impl<'a> FolderWalk<'a> {
@@ -46,7 +46,12 @@ impl<'a> FolderWalk<'a> {
     /// private, belongs to a tool or is a copy.
     pub(super) fn files_at(&mut self, root: &Path) -> Result<Vec<PathBuf>, AdapterError> {
         match self.host.inspect(root) {
-            Ok(PathKind::Folder) => self.files_in_folder(root, root),
+            Ok(PathKind::Folder) => {
+                if let Some(check) = &mut self.privacy {
+                    check.expect(root, root);
+                }
+                self.files_in_folder(root, root)
+            }
             _ => self.files_in_entry(root, root),
         }
     }
@@ -86,15 +91,12 @@ impl<'a> FolderWalk<'a> {
             Err(error) => return Err(AdapterError::unread(path, &error)),
         };
         if let Some(check) = &mut self.privacy
-            && let Some(privacy) = check.during_walk(root, path)?
+            && let Some(privacy) = check.within(root, path)?
         {
             // Git often ignores the copy itself, which the author does not miss.
             if !self.host.exists(&path.join(MANIFEST)) {
-                self.left_out.push(LeftOut {
-                    path: path.into(),
-                    is_folder,
-                    privacy,
-                });
+                self.left_out
+                    .push((path.into(), LeftOut { is_folder, privacy }));
             }
             return Ok(Vec::new());
         }

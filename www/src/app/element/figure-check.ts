@@ -40,7 +40,7 @@ export class FigureCheck implements ReactiveController {
     const isGuided = controller.narrator.room === undefined;
     // On our own site, a run without captions is an experiment, and no figure.
     const isFigure = Array.isArray(run.scenario.story) || !controller.fillsWindow;
-    const [mistake] = isFigure && !isGuided ? mistakesIn(state, run, false) : [];
+    const [mistake] = isFigure && !isGuided ? mistakesIn(controller, run, false) : [];
     if (mistake && state.failure === undefined) {
       const message = () => joined("sentences", [words.figure_mistake, worded(mistake.text)]);
       controller.fail({ message, code: "mistake" });

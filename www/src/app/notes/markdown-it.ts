@@ -9,12 +9,15 @@ import {
   isSetUpForTags,
   linesBeforeContent,
   type Page,
+  pathOf,
   publishedSite,
   siteLanguage,
 } from "./node/site.js";
 import { infoOf, markdownOf, rawHtmlOf, type Token } from "./node/tokens.js";
 
 export interface BuildOptions {
+  /** `true` shows the answers of all figures, and permits an exercise with its solutions, as for self-study. */
+  answers?: boolean;
   /** The figures' language, unless a page's front matter or a block names its own. The default is VitePress's, or English. */
   lang?: string;
   /** `"slide"` fits each step of a story to a slide, as for Marp, unless a block names its own layout. */
@@ -40,7 +43,7 @@ type Rule = (
 ) => string;
 type Render = (tokens: Token[], settings: unknown, page: Page | undefined) => string;
 
-const OPTIONS = ["lang", "layout", "script"];
+const OPTIONS = ["answers", "lang", "layout", "script"];
 const TAG_ADVICE =
   'Put raftarium.js beside the page, and give the plugin `script: "raftarium.js"`.';
 const TAG_ADVICE_FOR_VUE =
@@ -130,7 +133,8 @@ class Builder {
       return "";
     }
     const html = "\n".repeat(linesBeforeContent(page)) + content;
-    const checkTags = { html, isForVue: Boolean(page.sfcBlocks) };
+    const isForVue = Boolean(page.sfcBlocks);
+    const checkTags = { html, isForVue, page: pathOf(page), site: publishedSite() };
     ask({ ...this.#settings(page), task: { checkTags } });
     if (isSetUpForTags()) {
       return "";
@@ -153,6 +157,7 @@ class Builder {
 
   #settings(page: Page) {
     const lang = page.frontmatter?.lang ?? this.#options.lang ?? siteLanguage(page) ?? "en";
-    return { file: fileOf(page), lang: String(lang), layout: this.#options.layout };
+    const { answers, layout } = this.#options;
+    return { file: fileOf(page), lang: String(lang), layout, answers: answers === true };
   }
 }

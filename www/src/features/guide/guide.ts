@@ -126,7 +126,7 @@ export class Guide implements GuideListener {
     const lesson = lessonOf(run, source);
     const exercise = this.homework.begin(lesson);
     const isOwn = !this.#place && !this.#isBuiltIn(run);
-    this.#mistakes = isOwn ? mistakesIn(this.#controller.state, run, true) : [];
+    this.#mistakes = isOwn ? mistakesIn(this.#controller, run, true) : [];
     const place = this.#place;
     const topics = place && this.school.topicsAt(place);
     this.#controller.set({

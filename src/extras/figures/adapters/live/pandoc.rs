@@ -10,9 +10,10 @@ use serde_json::{Value, json};
 use super::{script, tags};
 use crate::adapters::Host;
 use crate::adapters::cluster_files::PageFiles;
-use crate::adapters::pages::tag_mistakes::{TagSyntax, check_html};
+use crate::adapters::pages::tag_mistakes::{CheckedTags, TagSyntax, check_html};
 use crate::adapters::pages::tags::{CLUSTER, WaitingTag, may_have_tag, waiting_in_html};
 use crate::adapters::report::NotesReport;
+use crate::adapters::solutions::SolutionRule;
 use crate::translation::Language;
 
 /// The name in warnings, since pandoc does not name the file.
@@ -26,9 +27,10 @@ pub(crate) fn finish_web_page(
     document: &mut Value,
     address: &str,
     language: Language,
+    solutions: SolutionRule,
     report: &mut NotesReport,
 ) {
-    check_tags(host, document, report);
+    check_tags(host, document, solutions, report);
     if address.is_empty() {
         warn_of_clusters(document, ADVICE, report);
         return;
@@ -49,6 +51,22 @@ pub(crate) fn finish_web_page(
 /// Warns of the clusters in a format such as PDF, which drops them.
 pub(crate) fn finish_other_format(document: &Value, report: &mut NotesReport) {
     warn_of_clusters(document, tags::NO_SCRIPTS, report);
+}
+
+/// Reports the solutions in a format such as EPUB or Markdown, which keeps the text of each tag.
+pub(crate) fn check_kept_tags(document: &Value, solutions: SolutionRule, report: &mut NotesReport) {
+    let html = raw_html_in(document);
+    if may_have_tag(&html) {
+        report_solutions(&check_html(&html, TagSyntax::Html), solutions, report);
+    }
+}
+
+fn report_solutions(tags: &CheckedTags, solutions: SolutionRule, report: &mut NotesReport) {
+    if !tags.solution_lines.is_empty()
+        && let Some(finding) = solutions.finding("A tag")
+    {
+        report.add(DOCUMENT, None, &finding);
+    }
 }
 
 /// The filter has its own warning for the tag of a story or a table.
@@ -72,15 +90,21 @@ fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
     waiting
 }
 
-fn check_tags(host: &dyn Host, document: &Value, report: &mut NotesReport) {
+fn check_tags(
+    host: &dyn Host,
+    document: &Value,
+    solutions: SolutionRule,
+    report: &mut NotesReport,
+) {
     let html = raw_html_in(document);
     if !may_have_tag(&html) {
         return;
     }
     let tags = check_html(&html, TagSyntax::Html);
-    for mistake in tags.mistakes {
+    for mistake in &tags.mistakes {
         report.add(DOCUMENT, None, &mistake.finding);
     }
+    report_solutions(&tags, solutions, report);
     // The document may be outside the working folder, so a file that is not found there gets no warning.
     let here = Path::new("");
     let files = PageFiles {
@@ -88,10 +112,16 @@ fn check_tags(host: &dyn Host, document: &Value, report: &mut NotesReport) {
         root: here,
         notes: here,
         page: here,
+        site_address: None,
     };
     for file in tags.files {
         if let Some(path) = files.find(&file.address) {
-            for finding in files.findings_in(&path, file.showing) {
+            let solution = files.solution_in(&path, solutions);
+            for finding in files
+                .findings_in(&path, file.showing)
+                .into_iter()
+                .chain(solution)
+            {
                 report.add(DOCUMENT, None, &finding);
             }
         }

@@ -10,7 +10,8 @@ use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
 use super::html_tokens::StartTag;
 use super::tag_mistakes::TagSyntax;
-use crate::adapters::cluster_figure::{self, TagFinding, TagShowing, solution_warning};
+use crate::adapters::cluster_figure::{self, TagFinding, TagShowing};
+use crate::adapters::solutions::holds_solution;
 use crate::story::typos::nearest;
 use crate::translation::Language;
 
@@ -51,6 +52,16 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
         }
     }
     findings
+}
+
+/// True if the tag itself holds an exercise with a solution.
+pub(super) fn has_solution(tag: &StartTag) -> bool {
+    let mut sources = ["scenario", "link"].into_iter();
+    sources.any(|name| {
+        tag.attributes
+            .get(name)
+            .is_some_and(|value| holds_solution(value))
+    })
 }
 
 pub(super) fn showing(tag: &StartTag) -> TagShowing {
@@ -139,13 +150,11 @@ fn is_time(value: &str) -> bool {
 
 fn scenario_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
     if is_json(value) {
-        let mut findings = cluster_figure::check(value, showing).unwrap_or_else(|error| {
+        cluster_figure::check(value, showing).unwrap_or_else(|error| {
             vec![TagFinding::invalid(format!(
                 "This scenario can't be run: {error}"
             ))]
-        });
-        findings.extend(solution_warning(value, "This tag"));
-        findings
+        })
     } else if value.contains('#') || is_link(value) {
         link_findings(value, showing)
     } else {

@@ -25,6 +25,8 @@ pub(crate) struct CheckedTags {
     /// The mistakes, in the order of their lines.
     pub(crate) mistakes: Vec<TagMistake>,
     pub(crate) files: Vec<ClusterFile>,
+    /// The lines of the tags that hold a solution.
+    pub(crate) solution_lines: Vec<usize>,
 }
 
 /// A file of the site that a cluster names in `src`.
@@ -76,6 +78,9 @@ pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
                 checked.cluster_count += 1;
                 let findings = cluster_attributes::findings(tag, syntax);
                 checked.mistakes.extend(findings.into_iter().map(mistake));
+                if cluster_attributes::has_solution(tag) {
+                    checked.solution_lines.push(line);
+                }
                 if let Some(address) = cluster_attributes::file_address(tag, syntax)
                     && let Some(attribute) = tag.src_range(html)
                 {

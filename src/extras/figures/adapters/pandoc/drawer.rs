@@ -19,10 +19,10 @@ use super::code::{MarkedCode, SourcePosition};
 use super::nodes;
 use super::pictures::Pictures;
 use super::target::{Medium, Target};
+use crate::adapters::Host;
 use crate::adapters::origins::BlockOrigins;
 use crate::adapters::pages::page::FoundBlock;
 use crate::adapters::report::{NotesReport, PageSettings};
-use crate::adapters::{AdapterError, Host};
 use crate::blocks::{Block, BlockKind, Image, Locale, Severity};
 use crate::story::{Layout, SlideArea};
 use crate::translation::Language;
@@ -119,13 +119,16 @@ impl<'a> Drawer<'a> {
         self.report.warn(file, line, message);
     }
 
-    /// Writes the pictures' files, and returns all errors and warnings.
-    pub(super) fn finish(mut self) -> Result<NotesReport, AdapterError> {
+    pub(super) fn shows_answers(&self) -> bool {
+        self.settings.shows_answers
+    }
+
+    /// Returns all errors and warnings, and the pictures, whose files are not written yet.
+    pub(super) fn finish(mut self) -> (NotesReport, Pictures<'a>) {
         if let Some(warning) = self.pictures.warning() {
             self.warn(None, warning);
         }
-        self.pictures.write_files()?;
-        Ok(self.report)
+        (self.report, self.pictures)
     }
 
     /// Returns the name of a block's file, and the block with its lines there. It tries the three cases at the top of

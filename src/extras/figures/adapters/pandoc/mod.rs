@@ -40,6 +40,7 @@ use serde_json::Value;
 use target::{Medium, Target};
 use web::WebPage;
 
+use super::solutions::SolutionRule;
 use super::{AdapterError, Host, Verdict, live, write_json};
 use crate::translation::Language;
 
@@ -79,14 +80,29 @@ pub fn run(host: &dyn Host, format: &str, out: &mut impl Write) -> Result<Verdic
     }
 
     // A web page may need our script, for tags such as `<raft-cluster>`. Other formats cannot run it.
-    let is_html = matches!(drawer.target.medium, Medium::WebPage | Medium::WebSlides);
-    let mut report = drawer.finish()?;
-    if is_html {
+    let medium = drawer.target.medium;
+    let solutions = SolutionRule::for_build(drawer.shows_answers(), "`raftarium-answers: true`");
+    let (mut report, pictures) = drawer.finish();
+    if matches!(medium, Medium::WebPage | Medium::WebSlides) {
         let script = nodes::text_of(&metadata["raftarium-script"]);
         let language = Language::find(&nodes::text_of(&metadata["lang"])).unwrap_or_default();
-        live::pandoc::finish_web_page(host, &mut document, &script, language, &mut report);
+        live::pandoc::finish_web_page(
+            host,
+            &mut document,
+            &script,
+            language,
+            solutions,
+            &mut report,
+        );
     } else {
         live::pandoc::finish_other_format(&document, &mut report);
+    }
+    if medium == Medium::FlowingText {
+        live::pandoc::check_kept_tags(&document, solutions, &mut report);
+    }
+    // After an error, pandoc writes no document.
+    if report.error_count() == 0 {
+        pictures.write_files()?;
     }
     report.print_findings(&mut host.standard_error())?;
     write_json(&document, out)?;

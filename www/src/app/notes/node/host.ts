@@ -46,9 +46,15 @@ export const HOST = {
     });
     return status === 0 ? stdout : undefined;
   },
-  spawnGit(cwd: string, words: string[], withoutVariables: string[], indexFile: string) {
+  spawnGit(
+    cwd: string,
+    words: string[],
+    withoutVariables: string[],
+    names: string[],
+    values: string[],
+  ) {
     const kept = Object.entries(env).filter(([name]) => !withoutVariables.includes(name));
-    const variables = { ...Object.fromEntries(kept), GIT_INDEX_FILE: indexFile };
+    const variables = Object.fromEntries([...kept, ...names.map((name, at) => [name, values[at]])]);
     const ended = spawnSync("git", words, { cwd, env: variables, maxBuffer: Infinity });
     if (ended.error) {
       throw ended.error;

@@ -7,6 +7,8 @@ import { withSlashes } from "./host.js";
 export interface Page {
   path?: string;
   realPath?: string;
+  /** The page's path within the sources of a VitePress site. */
+  relativePath?: string;
   filePath?: string | null;
   /** The text after the front matter, to which the tokens' lines refer. */
   content?: string;
@@ -32,6 +34,11 @@ interface VitePressConfig {
 
 export function fileOf({ realPath, filePath, path }: Page): string {
   return realPath ?? filePath ?? path ?? "the page";
+}
+
+/** Returns the path from which the files of a page's tags are searched. */
+export function pathOf(page: Page): string {
+  return withSlashes(page.relativePath ?? fileOf(page));
 }
 
 /** Returns the number of lines of front matter that the generator has removed. */

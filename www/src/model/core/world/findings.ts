@@ -2,18 +2,24 @@
 import { checkFigure, type FigureFinding } from "../../../../pkg/raftarium.js";
 import { inEnglish } from "../../../base/text/language.js";
 import { worded } from "../../../base/text/say.js";
-import { enterCore, plain } from "../../../base/wasm/load.js";
-import type { State } from "../state.js";
+import { enterCore, isLink, plain } from "../../../base/wasm/load.js";
+import type { Controller } from "../controller.js";
 import { mayNarrateRecording } from "../time/captions.js";
 import type { RunningWorld } from "./running-world.js";
 
 /** Returns the mistakes of the run that has just opened. They and all warnings also go to the console. */
-export function mistakesIn(state: State, run: RunningWorld, isGuided: boolean): FigureFinding[] {
-  if (run.openedActions.length > 0 && !mayNarrateRecording(state)) {
+export function mistakesIn(
+  { state, hostSeed }: Controller,
+  run: RunningWorld,
+  isGuided: boolean,
+): FigureFinding[] {
+  const source = plain(state.source) as string;
+  // Readers share links with their own actions, which are no mistakes of the author.
+  const isShared = typeof source === "string" && isLink(source);
+  if (run.openedActions.length > 0 && (isShared || !mayNarrateRecording(state))) {
     return [];
   }
-  const source = plain(state.source) as string;
-  const findings = enterCore(() => checkFigure(source, run.seed, isGuided));
+  const findings = enterCore(() => checkFigure(source, run.seed, isGuided, run.seed !== hostSeed));
   const figure = run.scenario.title ? ` “${run.scenario.title}”:` : "";
   for (const { text } of findings) {
     console.warn(`<raft-cluster>${figure} ${inEnglish(() => worded(text))}`);
