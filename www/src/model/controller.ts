@@ -223,6 +223,7 @@ export class Controller extends Store {
   }
 
   set seed(seed: number | null | undefined) {
+    this.set({ hostSeed: seed ?? undefined });
     this.wanted.requestSeed(seed ?? undefined);
   }
 
@@ -249,6 +250,9 @@ export class Controller extends Store {
 
   #open(opening: Opening, seed: number | undefined, by: By): boolean {
     this.poster.end();
+    if (by === "host") {
+      this.set({ hostSeed: seed });
+    }
     if (this.session.canOpen) {
       return this.wanted.open(opening, seed, by);
     }

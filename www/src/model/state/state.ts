@@ -154,6 +154,8 @@ export interface State extends TimeState {
   readonly shipped: readonly ShippedTitle[];
   /** The requested scenario or recording, from which the running world is created. */
   readonly source: WorldSource;
+  /** The seed that the tag or its script has chosen for every reader. @internal */
+  readonly hostSeed?: number | undefined;
   /** The seed in use, or the one asked for. */
   readonly seed: number | undefined;
   /** The subject in the inspector. */
