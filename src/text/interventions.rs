@@ -78,6 +78,7 @@ pub fn action_on(action: &Action, summary: Option<&MessageSummary>) -> String {
         Action::TakeSnapshot { replica } => sentence!(take_snapshot, replica = name(replica)),
 
         Action::Duplicate { message } => sentence!(duplicate, message = message_name(message)),
+        Action::DeliverAll {} => sentence!(deliver_all),
         Action::DropAll {} => sentence!(drop_all),
         Action::Hold { message } => sentence!(hold, message = message_name(message)),
         Action::Release { message } => sentence!(release, message = message_name(message)),

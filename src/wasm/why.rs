@@ -3,6 +3,7 @@
 use raftarium_raft::LogIndex;
 use raftarium_sim::causality::Trail;
 use raftarium_sim::scenario::action::Action;
+use raftarium_sim::view::moves::{Delivery, LostElection};
 use raftarium_sim::{CandidateFetch, StrandedFollower, Tracing};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
@@ -34,6 +35,19 @@ impl Simulation {
     pub fn candidate_fetches(&self) -> Result<Vec<Ts<CandidateFetch>>, JsValue> {
         let fetches = self.world().candidate_fetches();
         fetches.map(|fetch| give(&fetch)).collect()
+    }
+
+    /// Returns the messages that the latest move of a run by hand has delivered, with their effects.
+    #[doc(hidden)]
+    pub fn deliveries(&self) -> Result<Vec<Ts<Delivery>>, JsValue> {
+        self.world().deliveries().iter().map(give).collect()
+    }
+
+    /// Returns the election of a run by hand, if it has candidates and none of them can win.
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = lostElection)]
+    pub fn lost_election(&self) -> Result<Option<Ts<LostElection>>, JsValue> {
+        self.world().lost_election().as_ref().map(give).transpose()
     }
 
     /// Returns the id of the traced happening that `trail` refers to, searching up to the shown moment.

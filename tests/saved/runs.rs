@@ -4,6 +4,7 @@ use std::path::Path;
 
 use raftarium_runs::case::Case;
 use raftarium_runs::document::Document;
+use raftarium_runs::lesson::{Lesson, grade};
 use raftarium_sim::Timeline;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved/files");
@@ -129,6 +130,23 @@ fn steps_that_wait_for_a_client_keep_their_moments() {
     world.run_until(1_000_000);
     let times_us: Vec<u64> = world.story().iter().map(|it| it.at_us).collect();
     assert_eq!(times_us, [240_000, 270_000]);
+}
+
+#[test]
+fn a_code_with_rounds_solves_its_exercise_by_hand() {
+    let read = |ending| {
+        let path = format!("{FOLDER}/0.11.0/figure-8-exercise.{ending}");
+        std::fs::read_to_string(path).expect("it is there")
+    };
+    let mut exercise = Lesson::read(read("link").trim()).unwrap();
+    let graded = grade(&exercise, read("code").trim()).unwrap();
+    assert_eq!(graded.seed, Some(1001));
+    assert_eq!(graded.solved.map(|it| it.at_us), Ok(450_000));
+
+    // The permission to deliver single messages does not include rounds.
+    exercise.steps[0].may.retain(|name| name != "deliver_all");
+    let graded = grade(&exercise, read("code").trim()).unwrap();
+    assert!(graded.solved.is_err());
 }
 
 /// The page of 0.10.0 made a put beside a waiting one from seven actions.

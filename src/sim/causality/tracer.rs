@@ -29,6 +29,8 @@ pub(crate) struct Tracer {
     /// The happening that triggered the current event, such as a received message. It is recorded as the
     /// cause of the event's later happenings.
     trigger: Option<u32>,
+    /// The happening of the latest action from outside.
+    action: Option<u32>,
     /// The latest happening at each replica and each client.
     last: BTreeMap<Place, u32>,
     /// The happening that sent each in-flight message.
@@ -318,6 +320,7 @@ impl Tracer {
     pub(crate) fn on_action(&mut self, action: &Action) {
         let about = action.message().and_then(|id| self.sent.get(&id).copied());
         self.trigger = self.push(Place::Outside, What::Done(Box::new(action.clone())), about);
+        self.action = self.trigger;
         let (replica, what) = match *action {
             Action::Pause { replica } => (replica, What::Paused {}),
             Action::Resume { replica } => (replica, What::Resumed {}),
@@ -326,6 +329,11 @@ impl Tracer {
         if let Target::Replica(id) = replica {
             self.replica(id).role = self.push(Place::Replica(id), what, self.trigger);
         }
+    }
+
+    /// Makes the current action the cause of the next happening, because no message of a round causes another's arrival.
+    pub(crate) fn return_to_action(&mut self) {
+        self.trigger = self.action;
     }
 
     /// Records the links that an action from outside has just cut or healed, if any.

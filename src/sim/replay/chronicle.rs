@@ -439,6 +439,7 @@ fn matters(notice: &Notice) -> bool {
             action,
             Action::Tick { .. }
                 | Action::Deliver { .. }
+                | Action::DeliverAll {}
                 | Action::Persist { .. }
                 | Action::Wake { .. }
                 | Action::Offer {}

@@ -83,6 +83,7 @@ pub(super) fn is_fault(action: &Action) -> bool {
         action,
         Action::Tick { .. }
             | Action::Deliver { .. }
+            | Action::DeliverAll {}
             | Action::Persist { .. }
             | Action::Wake { .. }
             | Action::Offer {}

@@ -182,6 +182,9 @@ pub enum Action {
         /// Which message.
         message: MessageId,
     },
+    /// One round of messages arrives, in the order of their sending: all whose receivers are running, except for the old
+    /// messages of a run by hand. Their replies stay in the network. The round stops at a violation.
+    DeliverAll {},
     /// All messages in the network are lost.
     DropAll {},
     /// A message is held in the network until it is released, delivered or dropped.

@@ -98,6 +98,7 @@ kinds! {
     48: SetStoppedBy, "set_stopped_by", Checkers;
     49: Heartbeat, "heartbeat", Servers;
     50: DropAll, "drop_all", Message;
+    51: DeliverAll, "deliver_all", Message;
 }
 
 /// A field of an action that names a replica.

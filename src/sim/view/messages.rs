@@ -107,6 +107,11 @@ pub struct MessageView {
     pub held_us: Option<u64>,
     /// True if the message is a duplicate of another message.
     pub duplicate: bool,
+    /// True in a run by hand if the message's term is earlier than the latest term of any replica, unless the latest
+    /// move has sent the message. A client's messages have no term, and are never old.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(target_family = "wasm", tsify(optional))]
+    pub old: bool,
 }
 
 /// The full contents of one message.

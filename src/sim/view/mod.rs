@@ -7,6 +7,8 @@ pub mod datum;
 pub mod lease;
 mod logs;
 mod messages;
+#[doc(hidden)]
+pub mod moves;
 pub(super) mod short;
 pub mod trace;
 

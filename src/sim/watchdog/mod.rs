@@ -197,6 +197,7 @@ impl Watchdog {
             Action::SetClientNetwork { .. } => self.requests.clear(),
             Action::Deliver { .. }
             | Action::Drop { .. }
+            | Action::DeliverAll {}
             | Action::DropAll {}
             | Action::Duplicate { .. }
             | Action::Hold { .. }

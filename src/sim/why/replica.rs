@@ -16,6 +16,7 @@ use crate::causality::Trail;
 use crate::deaf::DeafCandidate;
 use crate::server::{Server, Volatile};
 use crate::text::{as_sentence, seconds, ticks};
+use crate::view::moves::LostElection;
 use crate::view::{RoleKind, Status};
 use crate::world::World;
 
@@ -160,7 +161,11 @@ fn campaigns(
             "§5.2",
         )
     };
-    let mut needs = Vec::from_iter((!tally.is_quorum()).then_some(goal));
+    let lost = (world.lost_election()).filter(|lost| lost.candidates.contains(&id));
+    let mut needs = match &lost {
+        Some(lost) => ways_out(lost),
+        None => Vec::from_iter((!tally.is_quorum()).then_some(goal)),
+    };
     let purpose = match (pre_vote, candidate.transfer) {
         (true, _) => VotePurpose::PreVote,
         (false, true) => VotePurpose::Transfer,
@@ -178,15 +183,39 @@ fn campaigns(
     } else {
         ticks(left)
     };
-    needs.push(if world.scenario.by_hand {
-        sentence!(time_out_again)
-    } else {
-        sentence!(runs_out_again, wait)
-    });
+    if !world.scenario.by_hand {
+        needs.push(sentence!(runs_out_again, wait));
+    } else if lost.is_none() {
+        needs.push(sentence!(time_out_again));
+    }
+    needs.splice(0..0, lost.as_ref().map(defeat));
     Explanation::new(answer.then(tally.majority()))
         .by(rule)
         .needs(needs)
         .from(Trail::Role(id))
+}
+
+/// Says that no candidate can win an election.
+fn defeat(lost: &LostElection) -> Text {
+    let (candidates, term) = (names(&lost.candidates), lost.term);
+    match lost.leader {
+        Some(leader) => sentence!(term_has_leader, candidates, term, leader),
+        None if lost.candidates.len() > 1 => sentence!(votes_split, candidates, term),
+        None => sentence!(cannot_win, candidates, term),
+    }
+}
+
+/// Returns the moves that lead to a leader after a lost election.
+fn ways_out(lost: &LostElection) -> Vec<Text> {
+    let mut ways = vec![if lost.lacks_voters {
+        sentence!(restart_first)
+    } else {
+        sentence!(new_timeout_helps)
+    }];
+    if !lost.deciders.is_empty() {
+        ways.push(sentence!(restart_decides, replicas = names(&lost.deciders)));
+    }
+    ways
 }
 
 /// True if a timer has over a minute left. Lessons use such timers so that only the learner starts elections, and
@@ -304,6 +333,9 @@ pub(super) fn cluster(world: &World) -> Explanation {
         if let Some(deaf) = deaf_candidates(world).first() {
             let links = hindrances(world, deaf.id, &deaf.unheard).clauses;
             why = why.then(deaf.text()).needs(sentences(links));
+        }
+        if let Some(lost) = world.lost_election() {
+            why = why.then(defeat(&lost)).needs(ways_out(&lost));
         }
         let why = why.needs(needs);
         return match world.servers.iter().find(is_campaigning) {

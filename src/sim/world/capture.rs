@@ -58,12 +58,13 @@ impl World {
 
     /// Returns the messages in flight, ordered by ID.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
-        self.network.packets().map(message_view)
+        let is_old = self.is_old(self.now_us);
+        (self.network.packets()).map(move |packet| message_view(packet, is_old(packet)))
     }
 
     /// Returns the details of one message, or `None` if it is not in flight.
     pub fn message_detail(&self, id: MessageId) -> Option<MessageDetail> {
-        self.network.get(id).map(message_detail)
+        Some(message_detail(self, self.network.get(id)?))
     }
 
     /// Returns the details of one replica, with at most `entries` entries from the end of its log, and at
@@ -141,7 +142,7 @@ impl World {
         let view = |step: usize, packet: &Packet| StoryMessage {
             step: count(step),
             has_arrived: step < next,
-            message: message_detail(packet),
+            message: message_detail(self, packet),
         };
         let arrived = narration.arrived_at(self.now_us);
         let mut messages: Vec<_> = arrived.map(|(step, packet)| view(step, packet)).collect();
@@ -376,9 +377,9 @@ fn client_view(client: &Client, latest: Option<&UserRequestView>) -> ClientView 
     }
 }
 
-fn message_detail(packet: &Packet) -> MessageDetail {
+fn message_detail(world: &World, packet: &Packet) -> MessageDetail {
     MessageDetail {
-        view: message_view(packet),
+        view: message_view(packet, world.is_old(world.now_us)(packet)),
         body: body_view(&packet.body),
         entries: (packet.body.entries().into_iter().flatten())
             .map(EntryView::of)
@@ -388,7 +389,7 @@ fn message_detail(packet: &Packet) -> MessageDetail {
     }
 }
 
-fn message_view(packet: &Packet) -> MessageView {
+fn message_view(packet: &Packet, old: bool) -> MessageView {
     MessageView {
         id: packet.id,
         from: packet.from,
@@ -404,6 +405,7 @@ fn message_view(packet: &Packet) -> MessageView {
         },
         held_us: packet.held_us(),
         duplicate: packet.duplicate,
+        old,
     }
 }
 

@@ -107,7 +107,8 @@ impl World {
 
     fn act_on_message(&mut self, action: &Action) {
         match *action {
-            Action::Deliver { message } => self.hand_over(message),
+            Action::Deliver { message } => self.deliver(message),
+            Action::DeliverAll {} => self.deliver_round(),
             Action::Drop { message } => self.lose(message, LossCause::Hand),
             Action::DropAll {} => {
                 let messages: Vec<_> = self.network.packets().map(|packet| packet.id).collect();

@@ -63,6 +63,8 @@ pub enum Refused {
     NotLeading(ReplicaId),
     /// The network is empty.
     NoMessages,
+    /// Every message in the network is old, or its receiver is not running.
+    EmptyRound,
     /// The message has arrived, or was lost, or has never been sent.
     NoSuchMessage(MessageId),
     /// The message is already stopped: it is held explicitly, or waits in a clogged link or at a paused
@@ -131,6 +133,7 @@ impl Refused {
             Self::NotLeading(replica) => sentence!(not_leading, replica),
             Self::NotWaiting(ClientId(id)) => sentence!(not_waiting, id),
             Self::NoMessages => sentence!(no_messages),
+            Self::EmptyRound => sentence!(empty_round),
             Self::NotDue => sentence!(not_due),
         }
     }

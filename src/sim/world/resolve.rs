@@ -55,7 +55,12 @@ pub(super) fn resolve(
         }
         Action::TransferLeadership { to: None } => must_transfer(world, None)?,
         Action::Wake { client } if world.scenario.by_hand => must_wait(world, *client)?,
-        Action::DropAll {} if world.network.in_flight() == 0 => return Err(Refused::NoMessages),
+        Action::DeliverAll {} | Action::DropAll {} if world.network.in_flight() == 0 => {
+            return Err(Refused::NoMessages);
+        }
+        Action::DeliverAll {} if world.round(world.now_us).is_empty() => {
+            return Err(Refused::EmptyRound);
+        }
         Action::Persist { .. } | Action::Wake { .. } | Action::Offer {} => {
             return Err(Refused::NotDue);
         }

@@ -241,6 +241,18 @@ fn lost_entry() {
 }
 
 #[test]
+fn figure_8() {
+    check("figure-8", |student| {
+        assert_eq!(student.timeline.world().messages().count(), 0);
+        student.each("restart", &[5]);
+        student.each("time_out", &[5, 5]);
+        for _ in 0..5 {
+            student.act(&json!({ "deliver_all": {} }));
+        }
+    });
+}
+
+#[test]
 fn three_at_a_time() {
     check("three-at-a-time", |student| {
         let mut replicas = student.timeline.world().view().replicas;

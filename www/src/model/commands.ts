@@ -238,7 +238,10 @@ export const COMMANDS = {
   },
   undo: {
     ...named("undo"),
-    enabled: ({ run }) => Boolean(run?.interventionsUntil(Infinity).length),
+    enabled: ({ run, frame }) =>
+      Boolean(
+        run?.interventionsUntil(run.timekeeping.undoneEvents(frame?.view.events ?? 0)).length,
+      ),
     run: (controller) => controller.undo(),
   },
   inspectCluster: {

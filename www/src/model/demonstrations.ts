@@ -3,7 +3,7 @@
  * does not depend on elements.
  */
 import words from "../../../src/text/en/how.json" with { type: "json" };
-import type { ReplicaView, Simulation } from "../../pkg/raftarium.js";
+import type { Offers, ReplicaView, Simulation } from "../../pkg/raftarium.js";
 import { replicaName, replicaNames, seconds } from "../base/text/names.js";
 import { joined, say } from "../base/text/say.js";
 import { BY_HAND } from "../base/text/scenarios.js";
@@ -25,6 +25,28 @@ const UNDER_WAY_US = 4000;
 const LOSES_A_WRITE = "ignores-older-log";
 /** At this moment, the new leader's first AppendEntries is on its way to the follower whose log differs. */
 const REPAIR = { scenario: "log-repair", us: 545_000, leader: 1 };
+
+/** The feature without which a demonstration has nothing to show in a run. */
+const NEEDS: Partial<Record<DemonstrationName, keyof Offers>> = {
+  crash: "clocks",
+  write: "clocks",
+  two_leaders: "clocks",
+  why: "clocks",
+  variables: "clocks",
+  lose: "clocks",
+  search: "clocks",
+  comparison: "clocks",
+  cut: "links",
+  drop: "links",
+  network: "links",
+  repair: "links",
+};
+
+/** True if a run with these features can show a demonstration. */
+export function suits(name: DemonstrationName, offers: Offers | undefined): boolean {
+  const feature = NEEDS[name];
+  return !feature || !offers || offers[feature];
+}
 
 /**
  * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too

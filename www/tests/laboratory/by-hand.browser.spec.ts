@@ -31,7 +31,7 @@ async function expectMoves(cluster: Locator, count: number): Promise<void> {
     .toBe(count);
 }
 
-/** Moves the focus to a move's button with the keys alone, and presses it. Expects that the focus stays in that list. */
+/** Moves the focus to a move's button with the keys alone, and presses it. After a delivery, the focus rests on the heading, so that a screen reader speaks the result next. */
 async function moveByKeyboard(cluster: Locator, move: string, done: number): Promise<void> {
   const { keyboard } = cluster.page();
   const panel = cluster.locator("raft-network");
@@ -51,7 +51,7 @@ async function moveByKeyboard(cluster: Locator, move: string, done: number): Pro
   }
   await keyboard.press("Enter");
   await expectMoves(cluster, done + 1);
-  await expect(focused).toHaveCount(1);
+  await expect(isDelivery ? panel.locator("h2:focus") : focused).toHaveCount(1);
 }
 
 /** Makes moves in Node.js, in a run that commits entries of older terms. Returns its link and its number of events. */
@@ -117,6 +117,25 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
     await expect(cluster.getByRole("heading", { name: "5 messages wait" })).toBeVisible();
   });
 
+  await test.step("each grid is one stop for Tab, and old messages are folded", async () => {
+    await buttonOf(cluster, "t2").click();
+    await buttonOf(cluster, "t2").click();
+    await expect(cluster.locator("raft-network [role=grid] [tabindex='0']")).toHaveCount(2);
+    await expect(buttonOf(cluster, "1>2")).toHaveCount(0);
+    await cluster.getByRole("button", { name: "9 messages from earlier terms" }).click();
+    await expect(buttonOf(cluster, "1>2")).toBeVisible();
+  });
+
+  await test.step("a double click makes one move, and a status hides no sentence", async () => {
+    await reopen(cluster, "by-hand", 0);
+    await buttonOf(cluster, "t1").dblclick();
+    await buttonOf(cluster, "c2").dblclick();
+    await expectMoves(cluster, 2);
+    await cluster.locator("raft-network").getByRole("button", { name: "Undo" }).click();
+    await expect(cluster.getByText(/^Undone/)).toBeVisible();
+    await expect(cluster.locator("raft-now .narration")).toBeVisible();
+  });
+
   await test.step("the long sentence about a flaw covers no move", async () => {
     // The last of these moves commits an entry of an older term. A link leads up to it.
     const moves = FIGURE_8.split(" ").slice(0, 32);
@@ -132,21 +151,39 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
   });
 
   for (const [width, height] of [
-    [360, 740],
-    [390, 750],
+    [1366, 768],
+    [760, 900],
+    [390, 664],
   ] as const) {
-    await test.step(`at ${width} px, the picture and three rows are in view together`, async () => {
+    await test.step(`at ${width} px, no move shifts a control, and the sentence and the picture stay in view`, async () => {
       await page.setViewportSize({ width, height });
       await reopen(cluster, "by-hand", 0);
-      await buttonOf(cluster, "t1").click();
       await laidOut(cluster);
-      const stage = await boxOf(cluster.locator("raft-stage"));
-      const third = await boxOf(cluster.locator("raft-messages [role=row]").nth(2));
-      const line = await boxOf(cluster.locator("div.line"));
-      expect(line.y).toBeLessThan(stage.y);
-      expect(third.y + third.height - line.y).toBeLessThanOrEqual(height);
+      const controls = cluster.locator("raft-network :is(.tools, .replica) button");
+      const places = async () => {
+        const { x, y } = await boxOf(cluster.locator("raft-network"));
+        const boxes = await Promise.all((await controls.all()).map(boxOf));
+        return boxes.map((box) => [box.x - x, box.y - y].map(Math.round));
+      };
+      const before = await places();
+      for (const [done, move] of "t1 >> >> p1 c2".split(" ").entries()) {
+        await buttonOf(cluster, move).click();
+        await expectMoves(cluster, done + 1);
+      }
+      expect(await places()).toEqual(before);
+      await cluster.locator("raft-client-form").scrollIntoViewIfNeeded();
+      await expect(cluster.locator("raft-now .narration")).toBeInViewport({ ratio: 0.9 });
+      await expect(cluster.locator("raft-stage")).toBeInViewport({ ratio: 0.9 });
     });
   }
+
+  await test.step("on a phone, the question about a selected replica hides no sentence", async () => {
+    await call(cluster, ({ controller }) =>
+      controller.selection.inspect({ kind: "replica", id: 2 }),
+    );
+    await expect(cluster.locator("raft-now button.offer")).toBeAttached();
+    await expect(cluster.locator("raft-now .narration")).toBeVisible();
+  });
 
   await test.step("a tag has the panel by default only at the level all", async () => {
     await page.setViewportSize({ width: 1280, height: 800 });

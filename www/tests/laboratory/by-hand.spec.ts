@@ -8,13 +8,14 @@ import { Work } from "../../src/cluster/captions/work.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/commands.js";
-import { perform } from "../../src/model/demonstrations.js";
+import { perform, suits } from "../../src/model/demonstrations.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
+import { moveText } from "../../src/model/narrator/move-text.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
 import { EVERY_CASE, generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
-import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "./moves.js";
+import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED, SPLIT_VOTE } from "./moves.js";
 
 function begin(lab: Laboratory, source: Parameters<Laboratory["open"]>[0] = "by-hand"): void {
   lab.controller.pace.speed = 0.1;
@@ -35,11 +36,20 @@ function lineOf(lab: Laboratory): string {
   return (lab.controller.state.line?.text ?? "").replaceAll("\u00a0", " ");
 }
 
-function drawnIds({ controller }: Laboratory): number[] {
+function sceneOf({ controller }: Laboratory) {
   const { run, frame } = controller;
   const setting = { parts: undefined, reducedMotion: false };
-  const picture = run && frame && pictureFor(controller)(controller, run, frame, setting);
-  return picture?.scene.messages.map(({ id }) => id) ?? [];
+  return run && frame && pictureFor(controller)(controller, run, frame, setting).scene;
+}
+
+function drawnIds(lab: Laboratory): number[] {
+  return sceneOf(lab)?.messages.map(({ id }) => id) ?? [];
+}
+
+function toldLines({ controller }: Laboratory): string[] {
+  return (controller.state.told ?? []).flatMap(({ fact }) =>
+    fact.kind === "move" ? moveText(fact).replaceAll("\u00a0", " ") : [],
+  );
 }
 
 test("a run offers exactly the features whose actions it accepts", ({ lab }) => {
@@ -63,6 +73,7 @@ test("a demonstration that needs clocks or links opens a cluster that has them",
   for (const name of ["crash", "drop", "repair", "back"] as const) {
     begin(lab);
     play(lab, ELECT_R1);
+    expect(suits(name, lab.view.offers), `“Help” offers ${name}`).toBe(name === "back");
     perform(name, lab.controller);
     expect(lab.controller.run?.offers.clocks, name).toBe(name !== "back");
   }
@@ -74,16 +85,14 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   expect(lineOf(lab)).toContain("Nothing happens by itself");
   const lines = play(lab, `${PUT_ANSWERED} 1x4 t2 2>4 4>2 1>4`);
   expect(lines.slice(0, 3)).toEqual([
-    "R1's timer runs out. It starts term 1, votes for itself and asks for votes.",
-    "R2 receives RequestVote (term 1) from R1. R2: Voted for R1 in term 1: its log is at least as up to date (§5.4.1).",
+    "R1 times out, so it starts term 1, votes for itself and asks for votes.",
+    "R2 votes for R1 in term 1, because its vote is free and R1's log is at least as up to date (§5.4.1).",
     "R2's vote arrives, so R1 has 2 of 3 needed votes.",
   ]);
-  expect(lines[6]).toMatch(/R1 appends it to its log, as entry 1\. .* press “Heartbeat”/);
+  expect(lines[6]).toMatch(/R1 appends the request to its log, as entry 1\. .* press “Heartbeat”/);
   expect(lines[9]).toContain("R1 cannot commit entry 1: it counts only 2 of 3 needed copies.");
   expect(lines[12]).toBe("R1 answers that x = 1 is saved.");
-  expect(lines.at(-1)).toContain(
-    "R4 receives heartbeat (term 1) from R1, and rejects it: its term is over",
-  );
+  expect(lines.at(-1)).toContain("R4 is already in term 2, so it rejects R1's message of term 1");
   expect(lab.answer).toBe("Saved x = 1");
   expect(lab.view.now_us).toBe(lines.length * lab.simulation.moveUs);
 });
@@ -94,9 +103,81 @@ test("the line explains a redirect, a late entry, and why Figure 8's entry is no
   begin(lab);
   expect(play(lab, "p2 0>2 2>0").at(-1)).toContain("asks again only if you make it time out");
   begin(lab);
-  expect(play(lab, `${ELECT_R1} p1 0>1 1>2 2>1`).at(-1)).toContain("R1 sends R2 entries");
+  expect(play(lab, `${ELECT_R1} p1 0>1 1>2 2>1`).at(-1)).toContain(
+    "sends the entries that it lacks",
+  );
   begin(lab);
-  expect(play(lab, FIGURE_8)[31]).toContain("cannot commit index 1, though a majority has it");
+  const lines = play(lab, `${FIGURE_8} 5>2 2>5 5>2`);
+  expect(lines[31]).toContain("cannot commit entry 1, although a majority has it");
+  expect(lines[34]).toMatch(/R5 can no longer win term 3\. A new timeout helps/);
+  expect(lines[42]).toMatch(/^R3 overwrites x = 1 .* A majority held that entry/);
+  expect(lines.at(-1)).toMatch(/^R2 overwrites x = 1 [^.]*\.$/);
+});
+
+test("the line names a split vote as soon as no candidate can win, and says what helps", ({
+  lab,
+}) => {
+  begin(lab);
+  const lines = play(lab, `${SPLIT_VOTE} >> >> t1`);
+  const isSplit = (line: string) => /R1, R2 and R3 have split .* A new timeout helps,/.test(line);
+  expect(lines.map(isSplit)).toEqual([false, false, false, false, true, true, true, false]);
+  begin(lab);
+  expect(play(lab, "c5 t1 t2 1>3 2>4").at(-1)).toMatch(/have split .* restarting R5/);
+  begin(lab);
+  expect(play(lab, "c3 c4 c5 t1").at(-1)).toContain("restart some first");
+  begin(lab);
+  const [defeat, next] = play(lab, `${ELECT_R1} t5 h1`).slice(-2);
+  expect(defeat).toContain("R5 cannot win term 1, which R1 already leads");
+  expect(next).not.toContain("cannot win");
+});
+
+test("the line gives the rule for a second copy of a vote, and for stepping down", ({ lab }) => {
+  begin(lab);
+  play(lab, "t1 1>2");
+  lab.controller.attempt({ duplicate: { message: 5 } });
+  const [first, second] = play(lab, "2>1 2>1");
+  expect([first, second].map((line) => line?.includes("counts only once"))).toEqual([false, true]);
+  begin(lab);
+  expect(play(lab, `${PUT_ANSWERED} t5 t5 5>1`).at(-1)).toMatch(
+    /steps down, because a later term always wins .* refuses to vote for R5/,
+  );
+});
+
+test("with “Deliver all”, an election and an answered put take nine presses, each with its outcome", ({
+  lab,
+}) => {
+  begin(lab);
+  const lines = play(lab, "t1 >> >> p1 >> >> >> >> >>");
+  expect(lab.answer).toBe("Saved x = 1");
+  expect(lines[1]).toBe("4 messages arrive. R2, R3, R4 and R5 vote for R1 in term 1.");
+  expect(lines[2]).toBe("4 messages arrive. R1 wins the election, and leads term 1.");
+  expect(lines[7]).toContain("commits and applies entry 1");
+  lab.controller.set({ hasExplain: true });
+  lab.controller.undo();
+  lab.drawFrame();
+  expect([lab.view.events, lineOf(lab)]).toEqual([8, lines[7]]);
+  play(lab, "c2");
+  expect(lab.controller.state.status).toBe("");
+});
+
+test("“Narration” keeps the moves' sentences, through steps, “Undo” and a link", ({ lab }) => {
+  begin(lab);
+  const lines = play(lab, ELECT_R1);
+  expect(toldLines(lab)).toEqual(lines);
+  lab.controller.steps.previous();
+  lab.controller.steps.previous();
+  lab.drawFrame();
+  expect(toldLines(lab)).toEqual(lines);
+
+  // “Undo” takes back the move that is shown, and not the last one.
+  lab.controller.undo();
+  lab.drawFrame();
+  expect(lab.view.events).toBe(2);
+  const expected = [...lines.slice(0, 2), ...play(lab, "1>4")];
+  expect(toldLines(lab)).toEqual(expected);
+  lab.reload();
+  lab.awaitSeek();
+  expect(toldLines(lab)).toEqual(expected);
 });
 
 test("“Play” replays the recorded moves with their sentences, and then says whose turn it is", ({
@@ -158,18 +239,25 @@ test("steps, “Undo”, branches and links go move by move", ({ lab }) => {
   expect([lab.digest, lineOf(lab)]).toEqual([digest, line]);
 });
 
-test("the picture has the latest move's messages, and the one that the reader points at", ({
+test("the picture has the current messages, counts the old ones, and shows one that the reader points at", ({
   lab,
 }) => {
   begin(lab);
-  play(lab, "t1");
-  const [, second = 0] = drawnIds(lab);
-  expect(drawnIds(lab)).toHaveLength(4);
-  play(lab, "1>2");
-  const [reply] = drawnIds(lab);
-  expect(drawnIds(lab)).toHaveLength(1);
-  lab.controller.pointAtMessage(second);
-  expect(drawnIds(lab)).toEqual([second, reply]);
+  play(lab, "t1 1>2");
+  expect(drawnIds(lab)).toEqual([2, 3, 4, 5]);
+  play(lab, "t2");
+  expect(drawnIds(lab)).toEqual([6, 7, 8, 9]);
+  expect(sceneOf(lab)?.backlogs).toEqual([2, 3, 4, 5].map((to) => ({ from: 1, to, count: 1 })));
+  lab.controller.pointAtMessage(3);
+  expect(drawnIds(lab)).toEqual([3, 6, 7, 8, 9]);
+});
+
+test("a dropped message's cross goes at the next move", ({ lab }) => {
+  begin(lab);
+  play(lab, "t1 1x2");
+  expect(sceneOf(lab)?.flashes).toMatchObject([{ kind: "lost", to: 2 }]);
+  play(lab, "1>3");
+  expect(sceneOf(lab)?.flashes).toEqual([]);
 });
 
 test("with the flaw, Figure 8 breaks leader completeness when R5 wins", ({ lab }) => {
@@ -263,7 +351,9 @@ for (const seed of seeds(EVERY_CASE ? 3 : 1, 1)) {
         ),
       );
       const action = actions[below(actions.length + (subject.kind === "replica" ? 1 : 0))];
-      if (action) {
+      if (below(8) === 0 && !lab.simulation.refusal({ deliver_all: {} })) {
+        makeMove(controller, ">>");
+      } else if (action) {
         controller.attempt(action);
       } else {
         makeMove(controller, `p${1 + below(5)}`);
@@ -272,7 +362,7 @@ for (const seed of seeds(EVERY_CASE ? 3 : 1, 1)) {
       expect(lineOf(lab)).not.toBe("");
       const texts = [lineOf(lab), lab.answer, lab.journal, textIn(lab.render(RaftSituation))];
       expect(texts.join(" ")).not.toMatch(
-        /message \d|will run out|press Play|\d ms|the timeout|stuck/i,
+        /message \d|will run out|press Play|\d ms|the timeout|stuck|undefined|NaN/i,
       );
     }
     expect(lab.view.violation).toBeUndefined();

@@ -6,6 +6,7 @@ import type { Controller } from "../../src/model/controller.js";
 
 export const ELECT_R1 = "t1 1>2 2>1 1>3 3>1";
 export const PUT_ANSWERED = `${ELECT_R1} p1 0>1 h1 1>2 2>1 1>3 3>1 1>0`;
+export const SPLIT_VOTE = "t1 t2 t3 1>4 2>5";
 export const FIGURE_8 = [
   `${ELECT_R1} p1 0>1 h1 1>2`,
   "c1 t5 t5 5>3 3>5 5>4 4>5 p5 0>5",
@@ -16,9 +17,12 @@ export const FIGURE_8 = [
 const VERBS = { t: "time_out", h: "heartbeat", c: "crash", r: "restart" } as const;
 const LABELS = { t: "Time out", h: "Heartbeat", c: "Crash", r: "Restart", p: "Put here" } as const;
 
-/** `t1` makes R1 time out, and so on. `1>2` delivers the newest such message, and `1x2` drops it. The number 0 is any client. */
+/** `t1` makes R1 time out, and so on. `1>2` delivers the newest such message, and `1x2` drops it. The number 0 is any client. `>>` delivers all. */
 export function actionOf(move: string, world: Simulation): Action {
   const [first = "", second = "", third] = move;
+  if (move === ">>") {
+    return { deliver_all: {} };
+  }
   if (third === undefined) {
     return { [VERBS[first as keyof typeof VERBS]]: { replica: Number(second) } } as Action;
   }
@@ -43,6 +47,9 @@ export function makeMove(controller: Controller, move: string): void {
 /** Returns the panel's button for a move. */
 export function buttonOf(within: Locator, move: string): Locator {
   const [first = "", second, third] = move;
+  if (move === ">>") {
+    return within.getByRole("button", { name: "Deliver all" });
+  }
   const end = (id: string) => (id === "0" ? "(you|C\\d+)" : `R${id}`);
   const name =
     third === undefined

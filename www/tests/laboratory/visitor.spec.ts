@@ -148,7 +148,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
   const { run, told } = lab.controller.state;
   // The list may end with facts that an action has cut off. Those were never shown, and have no slide.
   const conclusion = [told?.at(-1), told?.findLast(({ slide }) => slide)].find(
-    (it) => it && line === textIn(factText(it.fact)),
+    (it) => it && it.fact.kind !== "move" && line === textIn(factText(it.fact)),
   );
   if (conclusion) {
     const later = notices.filter(({ event }) => event > conclusion.events);

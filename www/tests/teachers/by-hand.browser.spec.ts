@@ -1,4 +1,5 @@
 /** Exercises that are made from a run by hand. */
+import { readFileSync } from "node:fs";
 import { expect, openAsVisitor, test } from "../cluster.js";
 import { buttonOf, ELECT_R1 } from "../laboratory/moves.js";
 import { use } from "../menus.mjs";
@@ -18,6 +19,7 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   await expect(goal.locator("[value=no_leader], [value=uncommitted]")).toHaveCount(0);
   await expect(dialog.getByLabel(/Time limit|cut and heal/)).toHaveCount(0);
   await expect(dialog.getByLabel("deliver messages")).toBeChecked();
+  await expect(dialog.getByLabel("deliver all messages at once")).not.toBeChecked();
   await dialog.getByLabel("Most moves").fill("4");
   await expect(dialog.getByRole("status")).toContainText("⚠");
   await dialog.getByLabel("Most moves").fill("5");
@@ -39,6 +41,7 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   const panel = cluster.locator("raft-guide-network");
   await expect(panel).toContainText("5 moves left");
   await expect(buttonOf(cluster, "c1")).toHaveCount(0);
+  await expect(buttonOf(cluster, ">>")).toHaveCount(0);
   await expect(cluster.getByRole("button", { name: /Let time run|Continue/ })).toHaveCount(0);
   await press("t2 2>1 1>2 2>3 2x4");
   await expect(cluster.getByText("No move is left.")).toBeVisible();
@@ -49,4 +52,36 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   await press("3>2");
   await expect(cluster.getByText("✓ Done")).toBeVisible();
   await expect(cluster.locator(".code input")).not.toBeEmpty();
+});
+
+test("on a phone, Figure 8 warns of a dead end beside “Undo”, and brings its result into view", async ({
+  page,
+}) => {
+  const saved = new URL(
+    "../../../tests/saved/files/0.11.0/figure-8-exercise.link",
+    import.meta.url,
+  );
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = await openAsVisitor(page, `#${readFileSync(saved, "utf8").trim()}`);
+  await cluster.getByLabel("Student number").fill("1001");
+  await cluster.getByRole("button", { name: "Start", exact: true }).click();
+  const panel = cluster.locator("raft-guide-network");
+  const press = async (moves: string) => {
+    for (const move of moves.split(" ")) {
+      await buttonOf(panel, move).click();
+    }
+  };
+  await expect(panel.getByRole("heading", { name: "No message waits" })).toBeVisible();
+  await press("r5 h1 >> >> >>");
+  await expect(panel.getByText(/R5 has lost x/)).toBeInViewport();
+  await expect(cluster.locator("raft-stage")).toBeInViewport();
+  for (const left of [76, 77, 78, 79]) {
+    await panel.getByRole("button", { name: "Undo" }).click();
+    await expect(panel).toContainText(`${left} moves left`);
+  }
+  await expect(panel.getByText(/R5 has lost x/)).toHaveCount(0);
+  await press("t5 t5 >> >> >> >>");
+  await cluster.locator("raft-guide-bar").scrollIntoViewIfNeeded();
+  await press(">>");
+  await expect(cluster.getByText("✓ Done")).toBeInViewport();
 });

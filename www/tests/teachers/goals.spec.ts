@@ -1,6 +1,7 @@
 /** The goals that “Make an exercise” offers need the work that their words describe. */
 import { checkCode } from "../../pkg/raftarium.js";
 import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/draft.js";
+import { beginningsOf } from "../../src/features/guide/exercise/fields.js";
 import { goalOf, nameOf } from "../../src/features/guide/exercise/goals.js";
 import { expect, test } from "../cluster.js";
 import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "../laboratory/moves.js";
@@ -34,5 +35,27 @@ test(
     }
     // The form shows the saved goal as the teacher's own condition, and so keeps it.
     expect(nameOf(saved)).toBeUndefined();
+  }),
+);
+
+test(
+  "an exercise can begin at any crash or election of a long run",
+  withLearner((learner) => {
+    const { controller, guide } = learner;
+    guide.close();
+    controller.open("by-hand");
+    for (const move of FIGURE_8.split(" ")) {
+      makeMove(controller, move);
+    }
+    const basis = basisOf(learner.simulation.recording(), learner.simulation.nowUs);
+    const beginnings = beginningsOf(
+      basis,
+      freshDraft(basis),
+      undefined,
+      controller.session.world(),
+    );
+    expect(beginnings.map(({ before }) => before).slice(0, 8)).toEqual([
+      0, 9, 10, 11, 18, 20, 21, 23,
+    ]);
   }),
 );

@@ -58,6 +58,7 @@ choice!(Action, "an action" {
     48: SetStoppedBy { 1: stopped_by },
     49: Heartbeat { 1: replica },
     50: DropAll {},
+    51: DeliverAll {},
 });
 
 names!(UnfinishedWrite, "an outcome of an interrupted disk write" { 0: Lost, 1: Torn, 2: Kept });

@@ -16,9 +16,12 @@ import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
 import { COMMANDS, RESTART_FIGURE } from "../../model/commands.js";
 import type { Controller } from "../../model/controller.js";
 import type { NarratorRoom } from "../../model/narrator/room.js";
-import { isInstrument, type StageMode } from "../../model/state/state.js";
+import { isInstrument, type StageMode, type State } from "../../model/state/state.js";
 import { type StageParts, subjectParts } from "../../picture/paint/look.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
+
+/** The ring of a low phone has room for this many replicas. */
+const LOW_RING_MAX = 5;
 
 interface Options {
   controls: Controls;
@@ -156,9 +159,25 @@ function isOnStage(stageMode: StageMode): boolean {
   return stageMode === "both" || layoutIn(stageMode) !== undefined;
 }
 
+/**
+ * A low phone has no room for the moves below both a ring and its logs. Returns the one that it shows instead: a small
+ * ring is best for an election, and rows once a log has an entry.
+ */
+export function lowPicture({ stageMode, shown: { frame } }: State): "ring" | "rows" | undefined {
+  if (frame?.view.offers.links !== false || stageMode !== "ring") {
+    return undefined;
+  }
+  const { replicas } = frame.view;
+  const needsRows =
+    replicas.length > LOW_RING_MAX || replicas.some(({ log }) => log.last_index > 0);
+  return matchMedia("(height < 50em)").matches ? (needsRows ? "rows" : "ring") : undefined;
+}
+
 /** Returns the picture of the cluster, or the view that the user has chosen instead. */
-function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
+function stage(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
   const { stageMode } = controller.state;
+  const low = width === "phone" && parts.has("logs") ? lowPicture(controller.state) : undefined;
+  const shown = stageParts(parts, low ?? stageMode);
   return html`<div class="stage" ?data-comparing=${full && stageMode === "comparison"}>
       ${controller.state.opening?.graded ? html`<raft-score part="score" .controller=${controller}></raft-score>` : nothing}
       <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
@@ -167,7 +186,7 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
           ? html`<raft-stage
               part="stage"
               .controller=${controller}
-              .shown=${stable(stageParts(parts, stageMode))}
+              .shown=${stable(low === "ring" ? { ...shown, logs: false, stores: false } : shown)}
               .buttonless=${controls === "none"}
               .explains=${tabbed}
               ?hidden=${full && !isOnStage(stageMode)}

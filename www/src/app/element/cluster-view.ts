@@ -19,7 +19,7 @@ import type { State } from "../../model/state/state.js";
 import { isLesson } from "../../model/world/is-lesson.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
-import { hasExplain, laboratory, narratorRoom, stageParts } from "./arrangements.js";
+import { hasExplain, laboratory, lowPicture, narratorRoom, stageParts } from "./arrangements.js";
 import { FigureCheck } from "./figure-check.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
@@ -121,7 +121,9 @@ export class ClusterView implements ReactiveController {
         if (before.showsPoster !== after.showsPoster) {
           passOnPosterRoom(host.renderRoot);
         }
-        if (DRAWS.some((name) => before[name] !== after[name])) {
+        const hasOtherPicture =
+          before.shown !== after.shown && lowPicture(before) !== lowPicture(after);
+        if (hasOtherPicture || DRAWS.some((name) => before[name] !== after[name])) {
           host.requestUpdate();
         }
       },

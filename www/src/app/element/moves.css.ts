@@ -4,24 +4,80 @@ import { COLUMN, NARROW, PHONE, WIDE, WINDOW } from "../../cluster/ui/styles/wid
 
 export const movesLayout = css`
   @media screen {
+    /* A status stands above the move's sentence, and never in its place. */
+    .laboratory .line:has(> raft-now[moved]):has(> .status:not([data-quiet])):not(:has(.banner)) {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto;
+      align-content: start;
+      align-self: start;
+      gap: 0;
+      z-index: 1;
+      height: auto;
+      min-height: var(--_line-row);
+      border-radius: 0.6em;
+      background: color-mix(in srgb, var(--_accent) 12%, var(--_ground));
+      & > .status {
+        --_line-row: 0px;
+        padding: 0.125rem 0.5rem 0;
+        background: none;
+        color: var(--_muted);
+        font-size: 0.75rem !important;
+      }
+      & > raft-now {
+        --_line-row: 0px;
+        display: flex !important;
+        grid-area: 2 / 1;
+        font-size: max(0.8125rem, 0.8em) !important;
+      }
+    }
     @container ${PHONE} {
-      /* The picture leaves room for three messages. */
+      /* The sentence and the picture stay in view while the page scrolls to a move or to the form. */
+      .laboratory.moves {
+        --_picture-height: clamp(17.5rem, 100svh - 25rem, 30rem);
+      }
+      .laboratory.moves.site {
+        overflow: visible;
+      }
+      .laboratory.moves.site > .top,
+      .laboratory.moves.site raft-stage {
+        position: sticky;
+        z-index: 2;
+        top: var(--_top-row);
+        box-shadow: 0 0 0 var(--_gap) var(--_ground);
+      }
+      .laboratory.moves.site > .top {
+        z-index: 3;
+        top: 0;
+        background: var(--_ground);
+      }
+      /* In a host's page, the sentence, the picture and the moves are neighbours, and fit on one screen. */
+      .laboratory.moves:not(.site) > .messages {
+        display: contents;
+      }
+      .laboratory.moves:not(.site) .line {
+        --_line-row: 3.75rem;
+        position: relative;
+        order: -1;
+      }
       .laboratory.moves raft-stage,
       .laboratory.moves.full raft-flaw[shown] + raft-stage {
         --_added-height: 0px;
-        flex-basis: min(var(--_good-height, 26rem), 100svh - 22rem);
+        flex: none;
+        height: var(--_picture-height);
       }
       .laboratory.moves raft-flaw {
         order: 1;
+      }
+      .laboratory raft-network {
+        height: 19.5rem;
+      }
+      .laboratory.site raft-network {
+        --_covered-height: calc(var(--_top-row) + var(--_picture-height));
       }
     }
     @container ${COLUMN} {
       .laboratory raft-network,
       raft-guide-network {
-        --_moves-direction: row;
-        --_moves-divider: 1px;
-        --_replicas-flex: 0 1 47%;
-        --_replicas-height: none;
         height: calc(var(--_sentence-room, 0px) + 6 * (var(--_target) + 0.4375rem) + 2px);
       }
       .laboratory.moves raft-stage {
@@ -83,7 +139,7 @@ export const movesLayout = css`
       }
       .cluster.guided[data-moves]:not([data-covered], [data-compares]) > raft-guide {
         position: static;
-        order: -1;
+        order: -2;
         height: 20rem;
       }
       raft-guide-network {
@@ -91,11 +147,27 @@ export const movesLayout = css`
         margin: 0 8px 8px;
       }
     }
+    /* The picture, the sentence and the moves fill the last screen, so no scrolling to a move can hide the picture. */
+    @container ${PHONE} {
+      .guided[data-moves] raft-guide-bar {
+        order: -1;
+        margin-block-end: 4px;
+      }
+      .guided[data-moves] raft-stage {
+        height: max(17rem, 40svh);
+      }
+      raft-guide-network {
+        --_sentence-room: 4rem;
+        height: clamp(19rem, 100svh - max(17rem, 40svh) - 3.25rem, 32rem);
+        margin-block-end: 4px;
+      }
+    }
     @container ${WIDE} {
       .cluster.guided[data-moves]:not([data-covered], [data-compares]) {
         grid-template-columns: min(25.5rem, 25%) minmax(0, 1fr) clamp(19rem, 30%, 25rem);
       }
       raft-guide-network {
+        --_sentence-room: 8.5rem;
         grid-area: 1 / 3 / 3;
         min-height: 30rem;
         margin: 8px;

@@ -139,10 +139,13 @@ function wayActions({ cuts, clogs }: View, there: LinkView, back?: LinkView): Ac
 }
 
 export function messageActions({ id: message, held }: InFlight, view: View): ActionItem[] {
+  const deliver = line(words.deliver_line, words.deliver_what, { deliver: { message } });
+  // A message that only waits is usually delivered, and one that travels arrives by itself.
   return under(words.group_message, [
+    !view.offers.links && deliver,
     line(words.drop_line, words.drop_what, { drop: { message } }),
     line(words.duplicate_line, words.duplicate_what, { duplicate: { message } }),
-    line(words.deliver_line, words.deliver_what, { deliver: { message } }),
+    view.offers.links && deliver,
     !held && view.offers.links && line(words.hold_line, words.hold_what, { hold: { message } }),
     held && line(words.release_line, words.release_what, { release: { message } }),
   ]);

@@ -102,6 +102,7 @@ const sentences = (message: string): Cases<Action, string> => ({
 
   // --- to a message ---
   drop: () => say(words.drop, { message }),
+  deliver_all: () => words.deliver_all,
   drop_all: () => words.drop_all,
   duplicate: () => say(words.duplicate, { message }),
   deliver: () => say(words.deliver, { message }),

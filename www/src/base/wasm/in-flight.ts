@@ -17,6 +17,8 @@ export interface InFlight {
   held: boolean;
   /** True if the message is a duplicate of another message. */
   duplicate: boolean;
+  /** True if a run by hand has moved on to a later term. */
+  old?: boolean;
 }
 
 let kinds: readonly MessageKind[] | undefined;
@@ -72,5 +74,6 @@ function readAt(messages: Float64Array, at: number): InFlight {
     entries: field(MessageField.Entries),
     held: field(MessageField.HeldUs) >= 0,
     duplicate: field(MessageField.Duplicate) === 1,
+    old: field(MessageField.Old) === 1,
   };
 }

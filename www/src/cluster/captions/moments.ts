@@ -5,7 +5,7 @@ import { replicaName } from "../../base/text/names.js";
 import { interventionText } from "../../base/text/presses.js";
 import { visibleActions } from "../../base/text/run-summary.js";
 import { say } from "../../base/text/say.js";
-import { moveText } from "../../model/narrator/moves.js";
+import { latestMoveText } from "../../model/narrator/move-text.js";
 import { CONSEQUENCES_US, changesAfter } from "../../model/world/consequences.js";
 import { goOn, inCopy, playedTo } from "../../model/world/copies.js";
 import { RunningWorld } from "../../model/world/running-world.js";
@@ -126,7 +126,7 @@ function captionsOfMoves(copy: RunningWorld): Caption[] {
         const after_events = world.events;
         world.proceed();
         const moment = momentOf({ at_us: world.nowUs, after_events, action });
-        captions.push({ ...moment, text: moveText(copy, world.view()) });
+        captions.push({ ...moment, text: latestMoveText(world) });
       }
     });
     return captions;

@@ -6,7 +6,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/help.json" with { type: "json" };
 import how from "../../../../src/text/en/how.json" with { type: "json" };
 import { COMMANDS, keyName, MOVES } from "../../model/commands.js";
-import { type DemonstrationName, perform } from "../../model/demonstrations.js";
+import { type DemonstrationName, perform, suits } from "../../model/demonstrations.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { itemAfter, PANELS_KEY } from "../ui/keys.js";
@@ -190,10 +190,10 @@ export class RaftHelp extends Part {
   }
 
   #topics(first: Topic) {
-    const shown = this.chosen ?? first;
     const lists = (Object.keys(DEMONSTRATIONS) as DemonstrationTopic[]).filter(
       (topic) => this.hasList && this.#demonstrations(topic).length > 0,
     );
+    const shown = this.chosen ?? (first === "faults" ? (lists[0] ?? "keys") : first);
     const tab = (topic: Topic) => html`<button
       class="plain"
       role="tab"
@@ -210,8 +210,11 @@ export class RaftHelp extends Part {
   }
 
   #demonstrations(topic: DemonstrationTopic): DemonstrationName[] {
+    const { controller } = this;
     return DEMONSTRATIONS[topic].filter((name) =>
-      name === "link" ? this.controller.state.linkBase !== undefined : this.controller.offers(name),
+      name === "link"
+        ? controller.state.linkBase !== undefined
+        : controller.offers(name) && suits(name, controller.run?.offers),
     );
   }
 

@@ -9,6 +9,7 @@ import { keepPairs, seconds } from "../../base/text/names.js";
 import { interventionText, mainActions } from "../../base/text/presses.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/commands.js";
+import { moveText } from "../../model/narrator/move-text.js";
 import { factText } from "../../model/narrator/sentences.js";
 import { isChangedBefore, narrationNow, narrationSeed } from "../../model/state/captions.js";
 import type { State } from "../../model/state/state.js";
@@ -264,7 +265,7 @@ export class RaftNarrationPanel extends Part {
             >
               ${seconds(atUs)}
             </button>
-            <span>${factText(fact)}</span>
+            <span>${fact.kind === "move" ? moveText(fact) : factText(fact)}</span>
           </li>`,
         )}
       </ol>`;

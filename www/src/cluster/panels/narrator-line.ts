@@ -20,7 +20,7 @@ import { COLUMN, LARGE_LINE, PHONE } from "../ui/styles/widths.css.js";
 import { questionsOf } from "./inspector/questions.js";
 
 /** A longer sentence about a move gets smaller letters, because it stays until the next move. */
-const MOVE_LENGTH_MAX = 200;
+const MOVE_LENGTH_MAX = 150;
 
 export class RaftNarratorLine extends Part {
   static override properties = { tabbed: { attribute: false }, full: { attribute: false } };
@@ -167,8 +167,8 @@ export class RaftNarratorLine extends Part {
         .narration:is(.news, .alone) {
           --_lines: 3;
         }
-        .narration:not(.news):has(+ button.offer),
-        .narration.news + .offer,
+        .narration:not(.news, .paced):has(+ button.offer),
+        .narration:is(.news, .paced) + .offer,
         [role="note"] + .offer {
           display: none;
         }
@@ -199,6 +199,7 @@ export class RaftNarratorLine extends Part {
       root?.querySelector("raft-transport")?.focus();
     }
     this.toggleAttribute("waits", isStressed(line));
+    this.toggleAttribute("moved", line?.kind === "move");
     const isAboutMove = line?.kind === "move" && line.caption === undefined;
     this.toggleAttribute("long", isAboutMove && line.text.length > MOVE_LENGTH_MAX);
     this.toggleAttribute("previews", this.controller.state.showsPoster === true);

@@ -121,7 +121,9 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
       return (
         message && {
           title: messageText(message),
-          first: ["drop", "duplicate", "deliver", "hold", "release"],
+          first: view.offers.links
+            ? ["drop", "duplicate", "deliver", "hold", "release"]
+            : ["deliver", "drop", "duplicate"],
           items: messageActions(message, view),
         }
       );

@@ -1,9 +1,9 @@
-/** Makes rows of buttons a grid for the keyboard. Tab visits one row, and the arrow keys reach the others. */
+/** Makes rows of buttons a grid for the keyboard. Tab visits the button that was used last, and the arrow keys reach the others. */
 import type { LitElement, ReactiveController } from "lit";
 import { hasModifier, itemAfter } from "./keys.js";
 
 export class RovingRows implements ReactiveController {
-  /** The position of the row that Tab visits. */
+  /** The position of the button that Tab visits. */
   #row = 0;
   #column = 0;
   #hadFocus = false;
@@ -20,7 +20,11 @@ export class RovingRows implements ReactiveController {
 
   readonly focused = ({ target }: FocusEvent) => {
     const rows = this.#rows;
-    this.#row = rows.findIndex((row) => row.contains(target as Node));
+    const place = rows.findIndex((row) => row.contains(target as Node));
+    if (place < 0) {
+      return;
+    }
+    this.#row = place;
     this.#column = buttonsIn(rows[this.#row]).indexOf(target as HTMLElement);
     this.#markRow();
   };
@@ -66,8 +70,10 @@ export class RovingRows implements ReactiveController {
 
   #markRow(): void {
     for (const [place, row] of this.#rows.entries()) {
-      for (const button of buttonsIn(row)) {
-        button.tabIndex = place === this.#row ? 0 : -1;
+      const buttons = buttonsIn(row);
+      const stop = place === this.#row ? (buttons[this.#column] ?? buttons[0]) : undefined;
+      for (const button of buttons) {
+        button.tabIndex = button === stop ? 0 : -1;
       }
     }
   }

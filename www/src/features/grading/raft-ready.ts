@@ -11,6 +11,7 @@ import { download } from "../../cluster/ui/files/download.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { fragmentOf } from "../guide/exercise/exercise.js";
 import badDisk from "./ready/bad-disk.json" with { type: "json" };
+import figure8 from "./ready/figure-8.json" with { type: "json" };
 import lostEntry from "./ready/lost-entry.json" with { type: "json" };
 import snapshotRelay from "./ready/snapshot-relay.json" with { type: "json" };
 import staleRead from "./ready/stale-read.json" with { type: "json" };
@@ -26,6 +27,7 @@ const READY = [
   { exercise: threeLeaders, tests: words.tests_three_leaders, lesson: 2, minutes: 10 },
   { exercise: lostEntry, tests: words.tests_lost_entry, lesson: 3, minutes: 15 },
   { exercise: threeAtATime, tests: words.tests_three_at_a_time, lesson: 4, minutes: 15 },
+  { exercise: figure8, tests: words.tests_figure_8, lesson: 4, minutes: 10 },
   { exercise: badDisk, tests: words.tests_bad_disk, lesson: 6, minutes: 20 },
   { exercise: staleRead, tests: words.tests_stale_read, lesson: 8, minutes: 10 },
   { exercise: twoOfFive, tests: words.tests_two_of_five, lesson: 9, minutes: 10 },

@@ -28,7 +28,9 @@ export function flashesOf(
   const committed = new Map<number, number>();
   for (const { at_us, what } of recent) {
     const kind = at_us > STORY_US ? flashKind(what) : undefined;
-    const age = kind && at_us <= nowUs ? (nowUs - at_us) / lifeUs(kind, speed) : 1;
+    // Without clocks, a flash belongs to its move alone.
+    const spanUs = kind && (view.offers.clocks ? lifeUs(kind, speed) : 1);
+    const age = spanUs && at_us <= nowUs ? (nowUs - at_us) / spanUs : 1;
     if ("committed" in what) {
       const { replica, commit_index: last } = what.committed;
       if (age < 1 && showsSuccess) {

@@ -4,14 +4,10 @@ import { type MessageDetail, MessageField, type View } from "../../../pkg/raftar
 import { figureWords, fullWords, lostWords } from "../../base/text/message-words.js";
 import { IS_REPLY } from "../../base/text/messages.js";
 import { say } from "../../base/text/say.js";
-import {
-  countMessages,
-  type InFlight,
-  readMessages,
-  sendingTimes,
-} from "../../base/wasm/in-flight.js";
+import { countMessages, type InFlight, readMessages } from "../../base/wasm/in-flight.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
-import type { Message } from "../../picture/scene/scene.js";
+import { pairsOf } from "../../picture/paint/world/links.js";
+import type { Message, Scene } from "../../picture/scene/scene.js";
 import type { Loss } from "../../picture/scene/spotlight.js";
 import { asInFlight, messagesUnder } from "../narrator/story-messages.js";
 import type { DetailCache } from "../world/detail-cache.js";
@@ -25,8 +21,10 @@ const WORDED_MAX = 64;
 /** A message starts to fade at this part of its way to the place where it is lost. */
 const FADES_FROM = 0.6;
 
-/** A message of a run by hand waits at this part of its way. */
-const WAITING_SHARE = 0.5;
+/** A message of a run by hand waits at this part of its way. It is nearer to the follower, so that a round fans out. */
+const WAITING_SHARE = { request: 0.56, reply: 0.4 };
+/** The picture has room for the words of this many waiting messages. The earlier ones are dots. */
+const NEWEST_WORDED = 9;
 
 export function messagesOf(
   frame: Frame,
@@ -75,21 +73,37 @@ export function messagesOf(
   return [...losses.map(lostMessage), ...arrived, ...messages];
 }
 
-/** In a run by hand, the messages would pile up. So only those of the latest move are drawn, and the `pointed` ones. */
+/** In a run by hand, the old messages would pile up, so they are drawn only while they are `pointed` at. */
 function waitingMessages(
   { view, messages }: Frame,
   details: DetailCache,
   pointed: readonly (number | undefined)[],
   hidesTerms: boolean | undefined,
 ): Message[] {
-  const times = sendingTimes(messages);
-  return readMessages(messages, Infinity)
-    .filter(({ id }, place) => times[place] === view.now_us || pointed.includes(id))
-    .map((message) => {
-      const detail = view.replicas.length <= LINKED_MAX ? details.message(message.id) : undefined;
-      const label = detail ? awaitedWords(detail, view) : [];
-      return { ...bareMessage(message, hidesTerms), share: WAITING_SHARE, label };
-    });
+  const drawn = readMessages(messages, Infinity)
+    .filter(({ id, old }) => !old || pointed.includes(id))
+    .slice(-SHOWN_MAX);
+  const isSmall = view.replicas.length <= LINKED_MAX;
+  return drawn.map((message, place) => {
+    const isWorded = place >= drawn.length - NEWEST_WORDED || pointed.includes(message.id);
+    const detail = isSmall && isWorded ? details.message(message.id) : undefined;
+    const label = detail && awaitedWords(detail, view);
+    const share = WAITING_SHARE[IS_REPLY[message.kind] ? "reply" : "request"];
+    return { ...bareMessage(message, hidesTerms), share, label, isWaiting: true };
+  });
+}
+
+/** Counts the old messages on each link. A large cluster has no room for such counts. */
+export function backlogsOf({ view, messages }: Frame): Scene["backlogs"] {
+  if (view.offers.links || view.replicas.length > LINKED_MAX) {
+    return undefined;
+  }
+  const old = readMessages(messages, Infinity).filter((message) => message.old);
+  return pairsOf(view.replicas.length).flatMap((link) => {
+    const ends = [link.from, link.to];
+    const { length } = old.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
+    return length > 0 ? { ...link, count: length } : [];
+  });
 }
 
 function bareMessage(

@@ -15,7 +15,7 @@ import { isBroken } from "./find-harm.js";
 import { majoritiesIn } from "./majorities.js";
 import type { SceneOptions } from "./options.js";
 import { flashesOf } from "./simulated-flashes.js";
-import { messagesOf } from "./simulated-messages.js";
+import { backlogsOf, messagesOf } from "./simulated-messages.js";
 import { replicasOf } from "./simulated-replicas.js";
 
 export { entryReader } from "./simulated-replicas.js";
@@ -30,6 +30,7 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
     messages: messagesOf(frame, details, options).filter(({ from, to }) =>
       [from, to].every((end) => end > 0 || ids.has(-end)),
     ),
+    backlogs: backlogsOf(frame),
     cuts: view.cuts,
     clogs: view.clogs,
     logs: logsOf(view, details),

@@ -20,7 +20,8 @@ export function undoLastPress(
     return;
   }
   actions.withWorld((run) => {
-    const done = run.call("recording").interventions ?? [];
+    const end = run.timekeeping.undoneEvents(run.now.events);
+    const done = run.call("recording").interventions?.filter((it) => it.after_events < end) ?? [];
     const press = pressesOf(done).at(-1);
     if (!press) {
       status.show(words.no_action);

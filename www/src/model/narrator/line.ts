@@ -16,7 +16,7 @@ import { wordsMaxOf } from "./captions.js";
 import { awaitsFirstElection, type Fact } from "./facts.js";
 import type { NarratorFlow } from "./flow.js";
 import { marksOf } from "./kinds.js";
-import { moveText } from "./moves.js";
+import { latestMoveText } from "./move-text.js";
 import { lastCaptionExpiresUs } from "./plot.js";
 import type { Replay } from "./replay.js";
 import type { NarratorRoom } from "./room.js";
@@ -130,7 +130,7 @@ function moveLine(state: State, run: RunningWorld, view: View): Line {
   const line = { kind: "move", names: [], move: view.events } as const;
   return caption
     ? { ...line, text: caption, caption, captionNumber: reached.length }
-    : { ...line, text: keepPairs(moveText(run, view)) };
+    : { ...line, text: run.enter(latestMoveText) };
 }
 
 /** Says what a run is about, before it has begun. */

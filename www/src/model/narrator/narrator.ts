@@ -26,7 +26,7 @@ import type { NarratorRoom } from "./room.js";
 import type { SentenceQueue } from "./sentence-queue.js";
 import { SentenceStep } from "./sentence-step.js";
 import { Skipping } from "./skipping.js";
-import { type Slide, type Told, toldUntil } from "./told.js";
+import { type Slide, type Told, toldUntil, withMoves } from "./told.js";
 import { Voice } from "./voice.js";
 
 declare module "../state/state.js" {
@@ -491,6 +491,10 @@ export class Narrator {
     this.#hasEndedBefore ||= Boolean(after.hasEnded) && changes("hasEnded");
     if (changes("shown", "hasEnded")) {
       this.#publish();
+    }
+    const { run } = this.#uses.live;
+    if (changes("shown") && run && this.tellsMoves && !after.seeking) {
+      store.set({ told: run.look(() => withMoves(store.state.told ?? [], run)) });
     }
   }
 }

@@ -14,6 +14,7 @@ import {
   type Reporter,
 } from "./facts.js";
 import { KINDS, type Motion } from "./kinds.js";
+import type { MoveFact } from "./moves.js";
 import { factText } from "./sentences.js";
 
 /** The wall time for which the picture is still when a count changes. */
@@ -269,7 +270,7 @@ export class SentenceQueue {
 }
 
 /** True if a fact only changes the count in the sentence before it. */
-export function isRecount(shown: Fact | undefined, next: Fact): boolean {
+export function isRecount(shown: Fact | MoveFact | undefined, next: Fact | MoveFact): boolean {
   if (shown?.kind === "vote" && next.kind === "vote") {
     return shown.candidate === next.candidate && shown.term === next.term;
   }

@@ -170,8 +170,7 @@ function electionText(fact: ElectionFact): string {
     case "hopeless":
       return say(words[fact.kind], { candidate });
     case "vote": {
-      const { count, needed } = weakest(fact.tallies);
-      const votes = amongVoters(say(words.votes, { has: count, count: needed }), fact.tallies);
+      const votes = votesText(fact.tallies);
       return say(words.vote, { count: fact.voters.length, voters, candidate, votes });
     }
     case "refusal":
@@ -317,6 +316,11 @@ function requestText(hop: RequestFact): string {
 export function copiesText(tallies: readonly Tally[]): string {
   const { count, needed } = weakest(tallies);
   return amongVoters(say(words.copies, { has: count, count: needed }), tallies);
+}
+
+export function votesText(tallies: readonly Tally[]): string {
+  const { count, needed } = weakest(tallies);
+  return amongVoters(say(words.votes, { has: count, count: needed }), tallies);
 }
 
 function yesesText(tallies: readonly Tally[]): string {

@@ -1,6 +1,9 @@
 /** The list of the sentences that were narrated, for “Narration” and for “Step back”. */
-import type { When } from "../world/running-world.js";
+import type { Simulation } from "../../../pkg/raftarium.js";
+import { inCopy, playedTo } from "../world/copies.js";
+import type { RunningWorld, When } from "../world/running-world.js";
 import type { Fact, MessageInFlight } from "./facts.js";
+import { type MoveFact, reportMove } from "./moves.js";
 import { isRecount } from "./sentence-queue.js";
 
 /** The number of sentences that can be read again. */
@@ -19,7 +22,7 @@ export interface Slide {
 
 /** A fact that was narrated, and its moment. A further vote has no slide, nor has a fact that an action cut off. */
 export interface Told {
-  readonly fact: Fact;
+  readonly fact: Fact | MoveFact;
   readonly events: number;
   readonly atUs: number;
   readonly slide?: Slide | undefined;
@@ -40,6 +43,26 @@ export function withTold(told: readonly Told[], next: Told): Told[] {
     return [...past.slice(0, -1), { ...next, slide: next.slide ?? last?.slide }];
   }
   return [...past, next].slice(-TOLD_MAX);
+}
+
+/** Adds the moves of a run by hand up to the shown one. Those that a link or a seek has skipped are replayed in a copy. */
+export function withMoves(told: readonly Told[], run: RunningWorld): readonly Told[] {
+  const { events } = run.now;
+  const first = Math.max(told.at(-1)?.events ?? 0, events - TOLD_MAX) + 1;
+  const report = (world: Simulation): Told[] => {
+    const fact = reportMove(world);
+    return fact ? [{ fact, events: world.events, atUs: world.nowUs }] : [];
+  };
+  const replay = (copy: Simulation) =>
+    Array.from({ length: events - first + 1 }, (_, at) =>
+      report(playedTo(copy, first + at)),
+    ).flat();
+  if (first > events) {
+    return told;
+  }
+  const moves =
+    first === events ? run.enter(report) : inCopy(run.call("recording"), run.seed, replay);
+  return [...told, ...moves].slice(-TOLD_MAX);
 }
 
 /** Drops the facts and the pictures after a moment, from which the run takes another course. */

@@ -37,8 +37,8 @@ export class Voice {
     const isCount = line?.fact && isRecount(this.#line?.fact, line.fact);
     const sentence = isStressed(line) && line !== this.#line && !isCount ? line?.text : undefined;
     this.#line = line;
-    // The status line announces a single step itself.
-    if (statusLine?.kind === "step_forwards") {
+    // The status line announces a single step itself. After “Undo”, the earlier move's sentence is no news.
+    if (statusLine?.kind === "step_forwards" || (statusLine?.kind === "undone" && line?.move)) {
       return;
     }
     this.#unsaid = [...this.#unsaid, ...notices.filter(isMilestone)]

@@ -7,7 +7,16 @@ export function announceNewBranches({ store, status }: Uses<"store" | "status">)
   store.observe({
     stateChanged({ branches: before }, { branches: after, panel, statusLine }) {
       const areHidden = store.state.hasExplain && panel === "closed";
-      if (areHidden && before && after && !before.branches.some(({ id }) => id === after.shown)) {
+      // “Undo” leaves an empty branch, and its reader has no use for the old future.
+      const left = before?.branches.find(({ id }) => id === before.shown);
+      const followsUndo = left?.parent !== undefined && left.interventions === 0;
+      if (
+        areHidden &&
+        !followsUndo &&
+        before &&
+        after &&
+        !before.branches.some(({ id }) => id === after.shown)
+      ) {
         if (statusLine?.kind === "step_forwards") {
           status.show(joined("sentences", [statusLine.text, words.new_branch]), "step_forwards");
         } else {

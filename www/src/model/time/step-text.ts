@@ -1,7 +1,7 @@
 /** Makes the status line's text for a step by events: the event or its decision, and the variables that changed. */
 import language from "../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Decision, Notice, ReplicaDetail, TraceEvent, View } from "../../../pkg/raftarium.js";
+import type { Decision, Notice, ReplicaDetail, TraceEvent } from "../../../pkg/raftarium.js";
 import { decisionText, earlyStartText, isBroken } from "../../base/text/events/decisions.js";
 import { actionIn, withNotices } from "../../base/text/events/journal.js";
 import { arrivalText } from "../../base/text/events/next-event.js";
@@ -97,13 +97,6 @@ export function stepText(
   const changes = changesText(changed, effects.length === 0 && !wiped ? decider?.id : undefined);
   const outcome = joined("sentences", [reason, ...effects, wiped && lossText(wiped), changes]);
   return joined("sentences", [cause, outcome || sentText(before.messages, run.call("messages"))]);
-}
-
-/** Gives the reasons and the effects of a run's latest event, if no other event has occurred at its time. */
-export function reasonsNow(run: RunningWorld, view: View, notices: readonly Notice[]): string {
-  const replicas = differences([], readReplicas(run), view.now_us);
-  const { reason, effects } = explanation(replicas, notices, view.rules);
-  return joined("sentences", [reason, ...effects]);
 }
 
 /** Returns the replica that has decided something, its reason, and the effects that the reason does not repeat. */

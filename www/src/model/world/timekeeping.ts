@@ -13,6 +13,8 @@ const BY_CLOCK = {
   showsMove: (_notices: readonly Notice[]) => false,
   /** True if only the reader's move can make the run go on. */
   awaitsMove: (_world: Simulation) => false,
+  /** Returns the number of events among which “Undo” takes back the last press, if so many `events` are shown. */
+  undoneEvents: (_events: number) => Infinity,
 };
 
 export type Timekeeping = Readonly<typeof BY_CLOCK>;
@@ -25,6 +27,7 @@ export function timekeepingOf({ moveUs }: Simulation): Timekeeping {
     momentUs: (us) => us - (us % moveUs),
     showsMove: (notices) => notices.length > 0,
     awaitsMove: (world) => world.dueAt() === undefined,
+    undoneEvents: (events) => events,
   };
   return moveUs === 0 ? BY_CLOCK : byMoves;
 }

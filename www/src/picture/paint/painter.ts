@@ -26,6 +26,7 @@ import { drawPill, placePills } from "./marks/pills.js";
 import { drawCounters, placeVoterLabels } from "./members/counters.js";
 import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
 import { ListPainter } from "./store/list.js";
+import { drawBacklogLinks, drawBacklogs } from "./world/backlogs.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawFlashes } from "./world/flashes.js";
 import { placeMessages, withArrow } from "./world/flight.js";
@@ -139,9 +140,11 @@ export class Painter {
     drawClientTies(brush, picture);
     // At high speed the stage draws the density of the traffic instead.
     if (!look.isFast) {
+      drawBacklogLinks(brush, drawing);
       drawWays(brush, drawing);
       drawDirections(brush, drawing);
       drawDots(brush, drawing, taken);
+      drawBacklogs(brush, drawing, taken);
     }
     drawMachines(brush, picture);
     drawRegions(brush, picture);

@@ -25,6 +25,8 @@ export interface Scene {
   readonly clients: readonly Client[];
   /** The messages in flight, in the order in which they were sent. */
   readonly messages: readonly Message[];
+  /** The numbers of the old messages of a run by hand that are not among `messages`, for both directions of a link. */
+  readonly backlogs?: readonly (Link & { readonly count: number })[] | undefined;
   /** The directions of links that lose every message. */
   readonly cuts: readonly Link[];
   /** The directions of links that hold messages up. */
@@ -245,6 +247,8 @@ export interface Message extends Link {
   /** The opacity of a message that is about to be lost. */
   readonly opacity?: number | undefined;
   readonly isHeld?: boolean | undefined;
+  /** True if the message waits for the reader's move, so that only an arrow can show its receiver. */
+  readonly isWaiting?: boolean | undefined;
   readonly isDuplicate?: boolean | undefined;
   /** True if the message was lost at `share`, and is still shown because a text is about it. */
   readonly isLost?: boolean | undefined;

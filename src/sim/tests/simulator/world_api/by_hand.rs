@@ -10,6 +10,7 @@ use raftarium_sim::notice::TraceEvent;
 use raftarium_sim::scenario::{MOVE_US, NotByHand, Scenario, Shipped};
 use raftarium_sim::view::{Endpoint, MessageKind, RoleKind};
 use raftarium_sim::violation::Violation;
+use raftarium_sim::why::Question;
 use raftarium_sim::{Goal, Refused, SeekRequest, SeekTo, Timeline, World};
 use serde_json::{Value, json};
 
@@ -37,7 +38,7 @@ fn action(json: &Value) -> Action {
 }
 
 /// Reads a move: `t1` times out, `h1` sends a heartbeat, `p1` puts, `c1` crashes and `r1` restarts. `1>2` delivers the
-/// newest such message, and `1x2` drops it. The number 0 is any client.
+/// newest such message, and `1x2` drops it. The number 0 is any client. `>>` delivers a round, and `xx` drops all.
 fn move_of(short: &str, world: &World) -> Action {
     let number = |at: usize| u16::from(short.as_bytes()[at] - b'0');
     let end = |endpoint| match endpoint {
@@ -51,6 +52,8 @@ fn move_of(short: &str, world: &World) -> Action {
     };
     let on_replica = |name: &str| json!({ name: { "replica": number(1) } });
     action(&match short.as_bytes() {
+        b">>" => json!({ "deliver_all": {} }),
+        b"xx" => json!({ "drop_all": {} }),
         [_, b'>', _] => json!({ "deliver": { "message": newest() } }),
         [_, b'x', _] => json!({ "drop": { "message": newest() } }),
         [b't', _] => on_replica("time_out"),
@@ -312,6 +315,139 @@ fn a_branch_before_a_move_is_saved_and_a_time_finds_its_move() {
     assert_eq!(again.world().digest(), timeline.world().digest());
 }
 
+#[test]
+fn an_election_and_an_answered_put_take_nine_moves() {
+    let timeline = played("t1 >> >> p1 >> >> >> >> >>");
+    let world = timeline.world();
+    assert_eq!(world.counters().answered_operations, 1);
+    assert_eq!((world.events(), world.now_us()), (9, 9 * MOVE_US));
+}
+
+#[test]
+fn a_message_of_an_earlier_term_is_old_unless_a_client_or_the_latest_move_sent_it() {
+    let old = |timeline: &Timeline| -> Vec<bool> {
+        timeline.world().messages().map(|it| it.old).collect()
+    };
+    let mut timeline = played(&format!("{ELECT_R1} t5 t5 xx p1 h1"));
+    assert_eq!(old(&timeline), [false; 5]);
+    play(&mut timeline, "c2");
+    assert_eq!(old(&timeline), [false, true, true, true, true]);
+}
+
+#[test]
+fn a_round_leaves_old_messages_replies_and_the_messages_of_crashed_replicas() {
+    let mut timeline = played("t1 t1 c5 >>");
+    let world = timeline.world();
+    let delivered = world.deliveries().iter().map(|it| it.message.message.0);
+    assert_eq!(delivered.collect::<Vec<_>>(), [5, 6, 7]);
+    let waiting = world.messages().map(|it| it.id.0);
+    assert_eq!(waiting.collect::<Vec<_>>(), [1, 2, 3, 4, 8, 9, 10, 11]);
+    play(&mut timeline, ">> >> >>");
+    let refusal = timeline.world().refusal(&Action::DeliverAll {});
+    assert_eq!(refusal, Some(Refused::EmptyRound));
+
+    // The latest move has sent these heartbeats, although their term is over.
+    let timeline = played(&format!("{ELECT_R1} t5 xx h1 >>"));
+    assert_eq!(timeline.world().deliveries().len(), 4);
+}
+
+#[test]
+fn a_round_stops_at_a_violation() {
+    let flawed = Scenario {
+        flaw: Some(Flaw::CommitsOlderTerm),
+        ..scenario()
+    };
+    let mut timeline = Timeline::new(flawed, 1);
+    for (words, _) in &FIGURE_8[..3] {
+        play(&mut timeline, words);
+    }
+    play(&mut timeline, "r5 t5 t5 >> >>");
+    let world = timeline.world();
+    assert!(world.violation().is_some());
+    assert_eq!(world.deliveries().len(), 2);
+}
+
+#[test]
+fn a_delivery_names_the_overwritten_entry_and_says_if_a_majority_held_it() {
+    let mut timeline = played(&FIGURE_8.map(|(words, _)| words).join(" "));
+    let overwritten = |timeline: &Timeline| {
+        let it = timeline.world().deliveries()[0].overwritten.clone();
+        it.map(|it| (it.entry.term.0, it.others, it.was_on_majority))
+    };
+    assert_eq!(overwritten(&timeline), Some((1, 0, true)));
+    play(&mut timeline, "5>2");
+    assert_eq!(overwritten(&timeline), None);
+    play(&mut timeline, "2>5 5>2");
+    assert_eq!(overwritten(&timeline), Some((1, 0, false)));
+}
+
+#[test]
+fn an_election_is_lost_once_no_waiting_request_or_vote_can_decide_it() {
+    let ids = |ids: &[ReplicaId]| ids.iter().map(|id| id.0).collect::<Vec<_>>();
+    for (moves, expected) in [
+        ("t1 t2 t3 1>4", None),
+        ("t1 t2 t3 1>4 2>5", Some((vec![1, 2, 3], vec![], false))),
+        ("t1 t2 t3 1>4 1>5", None),
+        ("t1 t2 t3 1>4 1>5 c5", None),
+        ("t1 t2 t3 1>4 1>5 5x1", Some((vec![1, 2, 3], vec![], false))),
+        ("c5 t1 t2 1>3 2>4", Some((vec![1, 2], vec![5], false))),
+        ("c5 t1 t2 1>3 2>4 r5", None),
+        (
+            "c5 t1 t2 1>3 2>4 1x5 2x5",
+            Some((vec![1, 2], vec![], false)),
+        ),
+        ("t1 xx", Some((vec![1], vec![], false))),
+        ("c3 c4 c5 t1", Some((vec![1], vec![3, 4, 5], true))),
+        ("t1 t2 t3 1>4 2>5 t1", None),
+    ] {
+        let timeline = played(moves);
+        let world = timeline.world();
+        let lost = world.lost_election();
+        let found = lost.map(|it| (ids(&it.candidates), ids(&it.deciders), it.lacks_voters));
+        assert_eq!(found, expected, "{moves}");
+    }
+}
+
+#[test]
+fn why_concludes_that_the_votes_are_split() {
+    let timeline = played("c5 t1 t2 1>3 2>4 >> >>");
+    for question in [Question::Cluster {}, Question::Replica { replica: R1 }] {
+        let why = timeline.world().explain(question).unwrap();
+        let texts = [why.answer].into_iter().chain(why.needs);
+        let said: String = texts.map(|text| text.english()).collect();
+        assert_eq!(said.matches("have split the votes").count(), 1, "{said}");
+        assert!(said.contains("A new timeout") && said.contains("Restarting R5"));
+        assert!(!said.contains("To win"), "{said}");
+    }
+}
+
+/// Any order of deliveries is a way to test the claim, and random ones reach the most.
+#[test]
+fn no_deliveries_win_an_election_that_is_called_lost() {
+    let mut claims = 0;
+    for seed in 1..=40 {
+        let mut rng = Pcg32::new(seed, 1);
+        let mut world = World::new(scenario(), seed);
+        for _ in 0..100 {
+            let _ = world.apply(random_move(&world, &mut rng));
+            if world.lost_election().is_none() {
+                continue;
+            }
+            claims += 1;
+            let mut copy = world.clone();
+            for _ in 0..40 {
+                let action = random_move(&copy, &mut rng);
+                if matches!(action, Action::Deliver { .. } | Action::DeliverAll {}) {
+                    let _ = copy.apply(action);
+                }
+            }
+            let won = |world: &World| world.counters().elections_won;
+            assert_eq!(won(&copy), won(&world), "{seed}");
+        }
+    }
+    assert!(claims > 100, "{claims}");
+}
+
 fn random_move(world: &World, rng: &mut Pcg32) -> Action {
     let replica = rng.below(5) + 1;
     let messages: Vec<MessageId> = world.messages().map(|message| message.id).collect();
@@ -328,6 +464,7 @@ fn random_move(world: &World, rng: &mut Pcg32) -> Action {
         23..31 => move_of(&format!("r{replica}"), world),
         31..34 => action(&json!({ "wake": { "client": replica } })),
         34 => Action::DropAll {},
+        43..48 => Action::DeliverAll {},
         35..39 => on_message("drop"),
         39..43 => on_message("duplicate"),
         _ => on_message("deliver"),

@@ -227,7 +227,9 @@ export function isMilestone(notice: Notice): boolean {
   if ("done" in what) {
     const { action } = what.done;
     // Clients leave while a table's logs are built, and a delivery would have occurred anyway.
-    return !isRoutine(action) && !("leave" in action || "deliver" in action);
+    return (
+      !isRoutine(action) && !("leave" in action || "deliver" in action || "deliver_all" in action)
+    );
   }
   return endsUserRequest(notice) || "leader_elected" in what;
 }

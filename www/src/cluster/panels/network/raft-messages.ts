@@ -29,6 +29,7 @@ export class RaftMessages extends Part {
     allows: { attribute: false },
     listedMax: { state: true },
     expanded: { state: true },
+    showsOld: { state: true },
   };
   static override readonly draws = ["shown", "guide"] as const;
   /** True if an action gets a button. By default, all do. */
@@ -36,6 +37,7 @@ export class RaftMessages extends Part {
   declare private listedMax: number | undefined;
   /** The ID of the message whose further actions are shown. */
   declare private expanded: number | undefined;
+  declare private showsOld: boolean | undefined;
 
   readonly #rows = new RovingRows(this);
   #newestId = -1;
@@ -61,21 +63,22 @@ export class RaftMessages extends Part {
       [role="row"]:is(:hover, :focus-within) {
         background: var(--_tint);
       }
-      [role="rowheader"] > * {
+      .subject > * {
         display: block;
         overflow: hidden;
         text-overflow: ellipsis;
         white-space: nowrap;
       }
-      [role="rowheader"] i {
+      .subject i {
         display: inline-block;
         width: 0.625em;
         height: 0.625em;
         margin-inline-end: 0.375em;
         border-radius: 50%;
       }
-      .content {
+      .subject > .content {
         font-size: 0.8125rem;
+        white-space: var(--_content-wrap, nowrap);
       }
       .new .deliver:not([aria-disabled]) {
         border-color: var(--_accent);
@@ -83,6 +86,17 @@ export class RaftMessages extends Part {
       }
       button.plain {
         padding: 0;
+      }
+      button.fold {
+        color: var(--_muted);
+        font-weight: 400;
+      }
+      .fold::before {
+        content: "▸" / "";
+        margin-inline-end: 0.375em;
+      }
+      .fold[aria-expanded="true"]::before {
+        rotate: 90deg;
       }
       .further {
         flex-basis: 100%;
@@ -101,7 +115,6 @@ export class RaftMessages extends Part {
   }
 
   override updated(): void {
-    this.toggleAttribute("empty", this.renderRoot.querySelector("[role=row]") === null);
     this.#point();
   }
 
@@ -119,24 +132,36 @@ export class RaftMessages extends Part {
     this.#noteNewest(all, view);
     const { listedMax = PAGE } = this;
     const waiting = all.length > 0 ? counted(byHand.waiting, all.length) : byHand.none_waits;
-    const dropAll = this.#move(byHand.drop_all, actions.drop_all_what, { drop_all: {} });
-    return html`<header>
+    const [current, old] = [all.filter((it) => !it.old), all.filter((it) => it.old)];
+    const unfolded = this.showsOld ? [...current, ...old] : current;
+    const rows = (messages: typeof all, room: number) =>
+      repeat(
+        messages.slice(0, Math.max(0, room)),
+        ({ id }) => id,
+        (message) => this.#row(message, view, message.sentUs === view.now_us),
+      );
+    // Firefox would make the scrolling list a nameless stop for Tab.
+    return html`<div class="heading">
         <h2 id="heading" tabindex="-1">${view.by_hand ? waiting : counted(words.in_flight, all.length)}</h2>
-        <slot></slot>
-        ${dropAll && view.by_hand ? moveButton({ ...dropAll, make: all.length > 0 ? dropAll.make : undefined }, "quiet") : nothing}
-      </header>
-      <div class="list">
+      </div>
+      <div class="list" tabindex="-1">
         <div role=${all.length > 0 ? "grid" : nothing} aria-labelledby=${all.length > 0 ? "heading" : nothing}
           @keydown=${this.#rows.keyPressed} @focusin=${this.#focused} @focusout=${() => this.#point()} @pointerleave=${() => this.#hover(undefined)}>
-          ${repeat(
-            all.slice(0, listedMax),
-            ({ id }) => id,
-            (message) => this.#row(message, view, message.sentUs === view.now_us),
-          )}
+          ${rows(current, listedMax)}${old.length > 0 ? this.#fold(old.length) : nothing}
+          ${this.showsOld ? rows(old, listedMax - current.length) : nothing}
         </div>
-        ${all.length > listedMax ? html`<button class="older" @click=${() => this.#showOlder(listedMax)}>${words.show_older}</button>` : nothing}
-        ${all.length === 0 && view.by_hand && !this.allows ? html`<p class="muted">${view.leader ? byHand.how_to_go_on : byHand.how_to_begin}</p>` : nothing}
+        ${unfolded.length > listedMax ? html`<button class="older" @click=${() => this.#showOlder(listedMax)}>${words.show_older}</button>` : nothing}
+        ${current.length === 0 && view.by_hand && !this.allows ? html`<p class="muted">${view.leader ? byHand.how_to_go_on : byHand.how_to_begin}</p>` : nothing}
       </div>`;
+  }
+
+  #fold(count: number) {
+    const toggle = () => {
+      this.showsOld = !this.showsOld;
+    };
+    return html`<div role="row" @pointermove=${() => this.#hover(undefined)}>
+      <div role="gridcell"><button class="plain fold" aria-expanded=${Boolean(this.showsOld)} @click=${toggle}>${counted(byHand.old, count)}</button></div>
+    </div>`;
   }
 
   #row(message: InFlight, view: View, isNew: boolean) {
@@ -154,41 +179,44 @@ export class RaftMessages extends Part {
     ]);
     const named = (move: string) => say(words.of_message, { move, message: spoken });
     const button = (label: string, about: string, action: Action, kind?: string) => {
-      const move = this.#move(label, about, action);
-      return move ? moveButton({ ...move, name: named(label) }, kind) : nothing;
+      const move = { label, name: named(label), make: this.#maker(action, view) };
+      // A screen reader would speak the description after each row's long name.
+      const more = view.by_hand ? { repeats: "deliver" in action } : { about, repeats: true };
+      return this.allows?.(action) === false ? nothing : moveButton({ ...move, ...more }, kind);
     };
     const waits =
       view.by_hand && (view.replicas[message.to - 1]?.status ?? "running") !== "running";
     const down = say(words.is_down, { replica: to });
     const deliver = waits
-      ? moveButton({ label: down, name: named(down), about: down, make: undefined })
+      ? moveButton({ label: down, name: named(down), make: undefined })
       : button(words.deliver, actions.deliver_what, { deliver: { message: id } }, "deliver");
     const further: Action = { duplicate: { message: id } };
     const more = html`<button class="plain" aria-label=${say(words.actions_on_message, { message: messageName(kind), from, to })}
       aria-expanded=${view.by_hand ? this.expanded === id : nothing} @click=${() => this.#showActions(id, view)}>${ellipsisIcon}</button>`;
     return html`<div role="row" class=${isNew && view.by_hand ? "new" : ""} data-id=${id} @pointermove=${({ pointerType }: PointerEvent) => pointerType === "mouse" && this.#hover(id)}>
-      <div role="rowheader" title=${spoken} aria-label=${spoken} @click=${({ currentTarget }: Event) => (currentTarget as Element).parentElement?.querySelector("button")?.focus()}>
+      <div role="gridcell" class="subject" title=${spoken} @click=${({ currentTarget }: Event) => (currentTarget as Element).parentElement?.querySelector("button")?.focus()}>
         <span><i ${styled({ background: term > 0 ? termColour(term) : "var(--_muted)" })}></i><b>${from} → ${to}</b> <small>${facts}</small></span>
         <span class="content">${messageName(kind)} <small>${content}</small></span>
       </div>
-      <div role="gridcell">${deliver}${button(actions.drop_line, actions.drop_what, { drop: { message: id } })}${this.allows?.(further) === false ? nothing : more}</div>
-      ${this.expanded === id && view.by_hand ? html`<div role="gridcell" class="further">${button(actions.duplicate_line, actions.duplicate_what, further)}</div>` : nothing}
+      <div role="gridcell" class="buttons">${deliver}${button(actions.drop_line, actions.drop_what, { drop: { message: id } })}${this.allows?.(further) === false ? nothing : more}</div>
+      ${this.expanded === id && view.by_hand ? html`<div role="gridcell" class="buttons further">${button(actions.duplicate_line, actions.duplicate_what, further)}</div>` : nothing}
     </div>`;
   }
 
-  #move(label: string, about: string, action: Action) {
+  /** Returns the function that applies an action, if that is possible. */
+  #maker(action: Action, view: View) {
     const { controller } = this;
-    const { state } = controller;
     const make = () => {
       this.expanded = undefined;
       this.#hoveredId = undefined;
+      if (view.by_hand) {
+        // If the focus went on to the next message, a screen reader would speak that before this move's result.
+        this.renderRoot.querySelector("h2")?.focus({ preventScroll: true });
+      }
       controller.attempt(action);
     };
     // The messages of a replay are not those of the run.
-    const isPossible = !showsReplay(state) && !state.shown.frame?.view.violation;
-    return this.allows?.(action) === false
-      ? undefined
-      : { label, about, make: isPossible ? make : undefined };
+    return showsReplay(controller.state) || view.violation ? undefined : make;
   }
 
   /** A timed run has several further actions, which are in the message's menu on the stage. */
@@ -203,7 +231,7 @@ export class RaftMessages extends Part {
   async #showOlder(listed: number): Promise<void> {
     this.listedMax = listed + PAGE;
     await this.updateComplete;
-    this.renderRoot.querySelectorAll("[role=row]")[listed]?.querySelector("button")?.focus();
+    this.renderRoot.querySelectorAll("[data-id]")[listed]?.querySelector("button")?.focus();
   }
 
   /** The next move is usually on a message that the latest move has sent, so those come into view. */

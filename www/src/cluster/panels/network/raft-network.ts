@@ -13,7 +13,7 @@ import { formBeside } from "../../ui/cluster-root.js";
 import { Part } from "../../ui/part.js";
 import { RovingRows } from "../../ui/roving-rows.js";
 import { shared } from "../../ui/styles/shared.css.js";
-import { PHONE } from "../../ui/styles/widths.css.js";
+import { COLUMN, PHONE } from "../../ui/styles/widths.css.js";
 import { type Move, moveButton } from "./move-button.js";
 import { rowsStyle } from "./rows.css.js";
 
@@ -35,48 +35,108 @@ export class RaftNetwork extends Part {
         border-radius: 12px;
         background: var(--_surface);
       }
+      /* The buttons for all messages come first, and then the replicas, so that no row that comes or goes can move them. */
       section {
-        display: flex;
-        flex-direction: var(--_moves-direction, column);
+        display: grid;
+        grid-template: auto auto minmax(5rem, 1fr) / minmax(0, 1fr);
         height: 100%;
       }
+      .tools {
+        display: flex;
+        gap: 0.25rem;
+        align-items: center;
+        padding: 0.25rem var(--_row-margin);
+        border-block-end: 1px solid var(--_line);
+      }
+      .tools button[aria-disabled="true"],
+      .tools button[aria-disabled="true"]:hover:not(:disabled) {
+        border-color: var(--_line);
+        font-weight: 600;
+      }
+      .round:not([aria-disabled]) {
+        border-color: var(--_accent);
+        color: var(--_accent);
+      }
       [role="grid"] {
-        flex: var(--_replicas-flex, 0 1 auto);
-        max-height: var(--_replicas-height, 50%);
         overflow: auto;
         scrollbar-width: thin;
       }
       raft-messages {
-        flex: 1 1 0;
         min-width: 0;
-        border-inline-start: var(--_moves-divider, 0) solid var(--_line);
+      }
+      /* A state that wrapped would make its row taller. */
+      .replica small {
+        display: block;
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+      }
+      .replica .subject {
+        line-height: 1.1;
       }
       .timer {
-        min-width: 5.5rem;
+        min-width: 5.875rem;
       }
       .power {
-        min-width: 4.25rem;
+        min-width: 4.75rem;
       }
-      /* Waiting messages are next to the picture, and the page then scrolls to the replicas. */
-      @container ${PHONE} {
+      @container ${COLUMN} {
+        section {
+          grid-template: auto minmax(0, 1fr) / 50% minmax(0, 1fr);
+        }
         [role="grid"] {
-          order: 1;
-          max-height: 20rem;
-          border-block-start: 1px solid var(--_line);
+          grid-area: 1 / 1 / 3;
+          border-inline-end: 1px solid var(--_line);
         }
-        raft-messages {
-          flex: none;
-          height: calc(4.5 * (var(--_target) + 0.5rem));
+      }
+      /* A column for each replica leaves room for the messages. The picture shows the roles and the terms. */
+      @container ${PHONE} {
+        :host {
+          --_content-wrap: normal;
+          --_row-margin: 0.25rem;
+          --_button-padding: 0.3125rem;
+          --_target: 2.125rem;
         }
-        raft-messages[empty] {
-          order: 2;
+        [role="grid"] {
+          display: grid;
+          grid-template-columns: repeat(auto-fill, minmax(4.125rem, 1fr));
+          align-content: start;
+          padding-inline: 0.125rem;
+          border-block-end: 1px solid var(--_line);
         }
-        [role="grid"]:has(+ [empty]) {
+        [role="row"] {
+          grid-column: 1 / -1;
           border: 0;
         }
-        .timer,
-        .power {
+        .replica,
+        .replica .buttons {
+          flex-direction: column;
+          align-items: stretch;
+          gap: 0.125rem;
+        }
+        .replica {
+          grid-column: auto;
+          padding-inline: 0.125rem;
+          text-align: center;
+        }
+        .replica small {
+          position: absolute;
+          clip-path: inset(50%);
+          width: 1px;
+        }
+        /* The focus must not go to a button below the picture, which stays in view. */
+        button {
+          scroll-margin-block-start: var(--_covered-height, 0px);
+        }
+        .tools button {
+          padding-inline: 0.625rem;
+        }
+        .replica button {
           min-width: 0;
+          min-height: 2rem;
+          padding: 0;
+          font-size: 0.71875rem;
+          letter-spacing: -0.02em;
         }
       }
     `,
@@ -92,14 +152,25 @@ export class RaftNetwork extends Part {
     const undo = {
       label: COMMANDS.undo.label(),
       about: sentenceCase(COMMANDS.undo.help()),
+      repeats: true,
       make: this.undo(),
     };
+    const round = this.#move(words.deliver_all, actions.deliver_all_what, { deliver_all: {} });
+    const dropAll = this.#move(words.drop_all, actions.drop_all_what, { drop_all: {} });
     return html`<section aria-label=${words.panel}>
-      <div role="grid" aria-label=${words.replicas} @keydown=${this.#rows.keyPressed} @focusin=${this.#rows.focused}>
+      <div class="tools">
+        ${moveButton(undo, "undo")}${round ? moveButton({ ...round, repeats: true }, "round") : nothing}${dropAll ? moveButton(dropAll) : nothing}${this.aside()}
+      </div>
+      <div role="grid" tabindex="-1" aria-label=${words.replicas} @keydown=${this.#rows.keyPressed} @focusin=${this.#rows.focused}>
         ${view.replicas.map((replica) => this.#replica(replica, view))} ${waiting.map((client) => this.#client(client))}
       </div>
-      <raft-messages .controller=${this.controller} .allows=${this.allows}>${moveButton(undo, "quiet")}</raft-messages>
+      <raft-messages .controller=${this.controller} .allows=${this.allows}></raft-messages>
     </section>`;
+  }
+
+  /** Renders a remark beside the buttons for all messages. */
+  protected aside(): unknown {
+    return nothing;
   }
 
   /** Returns the function that takes back the last move, if there is one. */
@@ -129,7 +200,7 @@ export class RaftNetwork extends Part {
       status === "crashed"
         ? this.#button(name, actions.restart_line, actions.restart_what, { restart: it }, "power")
         : this.#button(name, actions.crash_line, actions.crash_what, { crash: it }, "power");
-    return row(name, say(words.in_term, { state, term }), [timer, put, power]);
+    return row("replica", name, say(words.in_term, { state, term }), [timer, put, power]);
   }
 
   #client({ id }: ClientView) {
@@ -141,7 +212,7 @@ export class RaftNetwork extends Part {
       { wake: { client: id } },
       "timer",
     );
-    return wake === nothing ? nothing : row(name, words.awaits_answer, [wake]);
+    return wake === nothing ? nothing : row("client", name, words.awaits_answer, [wake]);
   }
 
   #button(
@@ -150,21 +221,32 @@ export class RaftNetwork extends Part {
     what: string,
     action: Action,
     kind: string,
-    make = (): unknown => this.controller.attempt(action),
+    make?: () => unknown,
   ) {
+    const move = this.#move(label, what, action, make);
+    const name = say(words.of_replica, { move: label, replica });
+    return move ? moveButton({ ...move, name }, kind) : nothing;
+  }
+
+  /** Returns a move, unless it gets no button. */
+  #move(
+    label: string,
+    what: string,
+    action: Action,
+    make = (): unknown => this.controller.attempt(action),
+  ): Move | undefined {
     if (this.allows?.(action) === false) {
-      return nothing;
+      return undefined;
     }
     const refusal = this.controller.state.shown.run?.look((world) => world.refusal(action));
-    const name = say(words.of_replica, { move: label, replica });
     const about = refusal ? sentenceCase(worded(refusal)) : what;
-    return moveButton({ label, name, about, make: refusal ? undefined : make }, kind);
+    return { label, about, make: refusal ? undefined : make };
   }
 }
 
-function row(name: string, state: string, buttons: readonly unknown[]) {
-  return html`<div role="row">
-    <div role="rowheader"><b>${name}</b> <small>${state}</small></div>
-    <div role="gridcell">${buttons}</div>
+function row(kind: string, name: string, state: string, buttons: readonly unknown[]) {
+  return html`<div role="row" class=${kind}>
+    <div role="rowheader" class="subject"><b>${name}</b> <small>${state}</small></div>
+    <div role="gridcell" class="buttons">${buttons}</div>
   </div>`;
 }

@@ -3,32 +3,32 @@ import { css } from "lit";
 
 export const rowsStyle = css`
   [role="row"],
-  header {
+  .heading {
     display: flex;
     gap: 0.25rem;
     align-items: center;
     padding: 0.1875rem var(--_row-margin, 0);
     border-block-end: 1px solid var(--_line);
   }
-  [role="rowheader"],
+  .subject,
   h2 {
     flex: 1;
     min-width: 0;
   }
-  [role="rowheader"] {
+  .subject {
     line-height: 1.2;
   }
-  [role="rowheader"] small {
+  .subject small {
     color: var(--_muted);
     font-size: 0.75rem;
   }
-  [role="gridcell"] {
+  .buttons {
     display: flex;
     flex: none;
     gap: 0.25rem;
   }
   button {
-    padding-inline: 0.5rem;
+    padding-inline: var(--_button-padding, 0.5rem);
     font-size: 0.8125rem;
     font-weight: 600;
     white-space: nowrap;

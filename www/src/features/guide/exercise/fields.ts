@@ -159,8 +159,8 @@ export interface Beginning {
 }
 
 /**
- * Returns the options for the exercise's starting point: where the teacher took over, before their first action
- * or one of their latest, or now. If an existing exercise is being edited, its starting point comes first.
+ * Returns the options for the exercise's starting point: where the teacher took over, before their first action,
+ * any crash or election, or one of their latest actions, or now. If an existing exercise is being edited, its starting point comes first.
  * `chosen` is an earlier choice, which is offered again.
  */
 export function beginningsOf(
@@ -171,7 +171,9 @@ export function beginningsOf(
 ): Beginning[] {
   const own = pressesOf(done.slice(opening?.actions));
   const actions = own
-    .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
+    .filter(
+      (press, at) => at === 0 || at >= own.length - BEGINNINGS_MAX || press.some(isTurningPoint),
+    )
     .map((press) => {
       const fromUs = press[0].at_us - moveUs;
       const text = say(words.before, { time: seconds(fromUs), action: pressText(press, run) });
@@ -186,6 +188,10 @@ export function beginningsOf(
     chosen && { ...chosen, text: say(words.as_it_was, { time: seconds(chosen.fromUs) }) },
   ].filter((beginning) => beginning !== undefined);
   return all.filter((one) => one === all.find((other) => isSame(one, other)));
+}
+
+function isTurningPoint({ action }: Basis["done"][number]): boolean {
+  return "crash" in action || "time_out" in action;
 }
 
 /** True if an exercise can begin at this point of the run. The run may have changed since the point was chosen. */

@@ -78,6 +78,7 @@ export const ALLOWED: Record<Group, readonly string[]> = {
   heartbeat: ["heartbeat"],
   wake: ["wake"],
   deliver: ["deliver"],
+  round: ["deliver_all"],
   tidy: ["drop", "drop_all", "duplicate"],
   messages: ["drop", "hold", "release", "duplicate"],
   transfer: ["transfer_leadership"],
@@ -86,7 +87,14 @@ export const ALLOWED: Record<Group, readonly string[]> = {
 
 /** Returns the groups that suit a run. Some only do the work of the clocks or the links that a run lacks. */
 export function groupsFor({ clocks, links }: Offers): Group[] {
-  const suits = { heartbeat: !clocks, wake: !clocks, tidy: !links, links, messages: links };
+  const suits = {
+    heartbeat: !clocks,
+    wake: !clocks,
+    round: !links,
+    tidy: !links,
+    links,
+    messages: links,
+  };
   const groups = Object.keys(ALLOWED) as Group[];
   return groups.filter((group) => suits[group as keyof typeof suits] ?? true);
 }

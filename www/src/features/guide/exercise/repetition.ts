@@ -17,7 +17,7 @@ import {
 import { type Press, pressesOf } from "../../../base/text/presses.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
 import { enterCore } from "../../../base/wasm/load.js";
-import { payloadOf } from "../../../base/wasm/match.js";
+import { payloadOf, tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import { requestAt } from "../../../model/input/requests.js";
 import { goOn, inCopy } from "../../../model/world/copies.js";
@@ -138,9 +138,9 @@ export function withControl(move: Move, step: Step, world: Simulation): Move | u
   if ((isPut && hasForm) || step.task?.offers.some((offer) => isSameMove(offer.do, action))) {
     return move;
   }
-  if ("drop_all" in action) {
-    // Only messages that wait for their delivery have the button “Drop all”.
-    return !world.view().offers.links && step.may.includes("drop_all") ? move : undefined;
+  if ("deliver_all" in action || "drop_all" in action) {
+    // Only messages that wait for their delivery have the buttons “Deliver all” and “Drop all”.
+    return !world.view().offers.links && step.may.includes(tagOf(action)) ? move : undefined;
   }
   const menu = menusFor(action, world).find(({ items }) =>
     offeredIn(step, items).some((item) => isSameMove(item.action, action)),

@@ -80,7 +80,7 @@ export function withArrow(
   const { message, track } = placed;
   // A figure stops under each caption, and a still label among rows may point at another replica.
   const isUnclear = hasCaption && track.corners && message.label?.length;
-  const needsArrow = spotlight?.lights(message) || isUnclear;
+  const needsArrow = spotlight?.lights(message) || message.isWaiting || isUnclear;
   if (!needsArrow || track.isCut || message.isLost || message.isDoomed) {
     return placed;
   }
