@@ -97,7 +97,7 @@ export async function printsHeadingsWithFigures(firefox, address) {
     await page.waitForFunction(() => [...document.querySelectorAll("raft-cluster")].every((it) => it.controller));
     const input = await page.pdf({ format: "A4", timeout: 120_000 });
     const sheets = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" }).normalize("NFKC").split("\f");
-    const figures = [...GALLERY.matchAll(/^### (.*)\n\n(?:.+\n)+\n<raft-cluster (scenario="[^"]+")/gm)];
+    const figures = [...GALLERY.matchAll(/^### (.*)\n\n(?:.+\n)+\n<raft-cluster (scenario="[^"]+"|link=)/gm)];
     assert.equal(figures.length, TAGS.length, "each figure follows a heading and one paragraph");
     const hasBoth = (sheet, heading, tag) => sheet.split("\n").some((line) => line.trim() === heading) && sheet.includes(tag);
     const apart = figures.filter(([, heading, tag]) => !sheets.some((sheet) => hasBoth(sheet, heading, tag)));

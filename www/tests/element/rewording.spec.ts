@@ -17,7 +17,7 @@ measureWithoutCanvas();
 
 function galleryTags(): Attributes[] {
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
-  return [...new Set(gallery.match(/<raft-cluster [^>]+/g))].map((tag) =>
+  return [...new Set(gallery.match(/<raft-cluster scenario=[^>]+/g))].map((tag) =>
     Object.fromEntries(
       [...tag.matchAll(/ (?:data-)?(\w+)(?:="(.*?)")?/g)].map(([, name, value = ""]) => [
         name,
