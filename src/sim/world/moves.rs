@@ -61,8 +61,11 @@ impl World {
 
     /// Delivers a message that an action has chosen.
     pub(super) fn deliver(&mut self, id: MessageId) {
-        let (true, Some(packet)) = (self.scenario.by_hand, self.network.get(id)) else {
+        if !self.scenario.by_hand {
             self.hand_over(id);
+            return;
+        }
+        let Some(packet) = self.network.get(id) else {
             return;
         };
         let receiver = match packet.to {

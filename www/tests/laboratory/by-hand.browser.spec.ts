@@ -143,6 +143,8 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
     const { link, events } = withFlawAfter(moves);
     await cluster.evaluate(({ controller }: RaftCluster, link) => controller.open(link), link);
     await expectMoves(cluster, events);
+    // The link's last put is x = 1.
+    await expect(cluster.locator("raft-client-form [name=value]")).toHaveValue("2");
     await buttonOf(cluster, last).click();
     const sentence = cluster.locator("raft-now .narration");
     await expect(sentence).toContainText("commits-older-term");

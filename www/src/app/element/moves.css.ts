@@ -12,7 +12,7 @@ export const movesLayout = css`
       align-self: start;
       gap: 0;
       z-index: 1;
-      height: auto;
+      height: var(--_line-height, auto);
       min-height: var(--_line-row);
       border-radius: 0.6em;
       background: color-mix(in srgb, var(--_accent) 12%, var(--_ground));
@@ -56,6 +56,8 @@ export const movesLayout = css`
       }
       .laboratory.moves:not(.site) .line {
         --_line-row: 3.75rem;
+        /* This line is above the buttons, so a status must not make it taller. */
+        --_line-height: var(--_line-row);
         position: relative;
         order: -1;
       }

@@ -92,6 +92,26 @@ export class RaftClientForm extends Part implements Sender {
       fitToText({ target: field });
       this.setKey(kept.key);
       this.#counts = kept.counts;
+    } else {
+      this.#countOn();
+    }
+  }
+
+  /** People take turns in a run by hand by passing its link on, so the next one's value follows the last put's. */
+  #countOn(): void {
+    const { run } = this.controller.state;
+    if (!this.hasUpdated || !this.#counts || run?.timekeeping.by !== "moves") {
+      return;
+    }
+    const last = run.latest(Infinity, (action) =>
+      "request" in action && "put" in action.request.operation
+        ? action.request.operation.put.value
+        : undefined,
+    );
+    if (last !== undefined && /^\d+$/.test(last)) {
+      const field = this.#field("value");
+      field.value = String(Number(last) + 1);
+      fitToText({ target: field });
     }
   }
 
@@ -186,6 +206,7 @@ export class RaftClientForm extends Part implements Sender {
     }
     if (before.run !== after.run) {
       this.chosen = undefined;
+      this.#countOn();
     }
   }
 

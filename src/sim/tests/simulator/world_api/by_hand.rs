@@ -421,7 +421,6 @@ fn why_concludes_that_the_votes_are_split() {
     }
 }
 
-/// Any order of deliveries is a way to test the claim, and random ones reach the most.
 #[test]
 fn no_deliveries_win_an_election_that_is_called_lost() {
     let mut claims = 0;
