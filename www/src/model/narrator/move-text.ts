@@ -67,11 +67,11 @@ function roundTexts(move: MoveFact): string[] {
   const chosen = ranked
     .slice(0, move.lost ? 1 : OUTCOMES_MAX)
     .filter(({ weight }, place) => weight > 0 || place === 0);
-  const isStopped = move.notices.some(({ what }) => "violated" in what);
+  const hasViolation = move.notices.some(({ what }) => "violated" in what);
   return [
     counted(words.round, move.arrivals.length),
     ...outcomes.filter((outcome) => chosen.includes(outcome)).map(({ text }) => text),
-    isStopped ? words.round_breaks : "",
+    hasViolation ? words.round_breaks : "",
   ];
 }
 
