@@ -86,7 +86,7 @@ test("the line says what each receiver decided, and why", ({ lab }) => {
   const lines = play(lab, `${PUT_ANSWERED} 1x4 t2 2>4 4>2 1>4`);
   expect(lines.slice(0, 3)).toEqual([
     "R1 times out, so it starts term 1, votes for itself and asks for votes.",
-    "R2 votes for R1 in term 1, because its vote is free and R1's log is at least as up to date (§5.4.1).",
+    "R2 votes for R1 in term 1, because it has voted for no rival and R1's log is at least as up to date (§5.4.1).",
     "R2's vote arrives, so R1 has 2 of 3 needed votes.",
   ]);
   expect(lines[6]).toMatch(/R1 appends the request to its log, as entry 1\. .* press “Heartbeat”/);
