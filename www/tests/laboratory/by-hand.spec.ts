@@ -104,7 +104,7 @@ test("the line explains a redirect, a late entry, and why Figure 8's entry is no
   expect(play(lab, "p2 0>2 2>0").at(-1)).toContain("asks again only if you make it time out");
   begin(lab);
   expect(play(lab, `${ELECT_R1} p1 0>1 1>2 2>1`).at(-1)).toContain(
-    "sends the entries that it lacks",
+    "sends the entries that R2 lacks",
   );
   begin(lab);
   const lines = play(lab, `${FIGURE_8} 5>2 2>5 5>2`);
