@@ -66,7 +66,9 @@ function exchangeClauses(it: Exchange): Clause[] {
     return [fixed("ignored", to, WEIGHT.idle, text)];
   }
   const clause = outcome === "taken" ? takenClause(it) : undefined;
-  if (before.role === "follower" || after.role !== "follower") {
+  // A leader that has removed itself gives up its role in the same term, and to no rival.
+  const hasRetired = before.role === "leader" && after.term === before.term;
+  if (before.role === "follower" || after.role !== "follower" || hasRetired) {
     return [clause ?? otherClause(it, to)];
   }
   const stepsDown =
