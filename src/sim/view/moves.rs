@@ -66,6 +66,6 @@ pub struct LostElection {
     pub leader: Option<ReplicaId>,
     /// The crashed replicas whose votes could still decide the election after a restart.
     pub deciders: Vec<ReplicaId>,
-    /// True if so many voters have crashed that a later election would fail too.
+    /// True if too few voters are running for a later election to succeed.
     pub lacks_voters: bool,
 }

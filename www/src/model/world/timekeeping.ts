@@ -13,7 +13,7 @@ const BY_CLOCK = {
   showsMove: (_notices: readonly Notice[]) => false,
   /** True if only the reader's move can make the run go on. */
   awaitsMove: (_world: Simulation) => false,
-  /** Returns the number of events among which “Undo” takes back the last press, if so many `events` are shown. */
+  /** Returns the number of events among which “Undo” takes back the last press, if this many `events` are shown. */
   undoneEvents: (_events: number) => Infinity,
 };
 
