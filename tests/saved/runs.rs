@@ -135,7 +135,7 @@ fn steps_that_wait_for_a_client_keep_their_moments() {
 #[test]
 fn a_code_with_rounds_solves_its_exercise_by_hand() {
     let read = |ending| {
-        let path = format!("{FOLDER}/0.11.0/figure-8-exercise.{ending}");
+        let path = format!("{FOLDER}/0.12.0/figure-8-exercise.{ending}");
         std::fs::read_to_string(path).expect("it is there")
     };
     let mut exercise = Lesson::read(read("link").trim()).unwrap();
@@ -147,6 +147,21 @@ fn a_code_with_rounds_solves_its_exercise_by_hand() {
     exercise.steps[0].may.retain(|name| name != "deliver_all");
     let graded = grade(&exercise, read("code").trim()).unwrap();
     assert!(graded.solved.is_err());
+}
+
+#[test]
+fn equal_logs_solve_an_exercise_only_with_a_clients_entry() {
+    let read = |ending| {
+        let path = format!("{FOLDER}/0.12.0/client-entry-exercise.{ending}");
+        std::fs::read_to_string(path).expect("it is there")
+    };
+    for ending in ["json", "link"] {
+        let exercise = Lesson::read(read(ending).trim()).unwrap();
+        let task = exercise.steps[0].task.as_ref().unwrap();
+        assert_eq!(task.goal.client_entry, Some(true), "{ending}");
+        let graded = grade(&exercise, read("code").trim()).unwrap();
+        assert!(graded.solved.is_ok(), "{ending}: {graded:?}");
+    }
 }
 
 /// The page of 0.10.0 made a put beside a waiting one from seven actions.

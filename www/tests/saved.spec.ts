@@ -1,7 +1,8 @@
 /** The files and links that earlier versions of the page saved, as far as they need no browser. `saved.ts` describes them. */
-import { exerciseLink, lessonWithSeed } from "../pkg/raftarium.js";
+import { checkCode, exerciseLink, lessonWithSeed } from "../pkg/raftarium.js";
 import { Progress } from "../src/features/guide/chapters/progress.js";
 import { KeptCodes } from "../src/features/guide/exercise/kept.js";
+import { solutionsIn } from "../src/features/guide/exercise/work-file.js";
 import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { expect } from "./cluster.js";
 import { test } from "./laboratory/model.js";
@@ -60,4 +61,13 @@ test("solutions that are stored under an exercise's JSON are found under today's
   );
   Reflect.deleteProperty(globalThis, "localStorage");
   expect(found).toEqual([codes, []]);
+});
+
+test("a saved file of codes holds a solution for each of its exercises", async ({ lab: _ }) => {
+  const all = await solutionsIn(new Blob([saved("../0.12.0/raftarium-codes.json")]));
+  const checked = ["figure-8", "client-entry"].map((name, at) => {
+    const exercise = saved(`../0.12.0/${name}-exercise.link`);
+    return all?.[at]?.map(([step, code]) => [step, checkCode(exercise, code)[0]?.why_not]);
+  });
+  expect(checked).toEqual([[[0, undefined]], [[0, undefined]]]);
 });

@@ -58,7 +58,7 @@ test("on a phone, Figure 8 warns of a dead end beside “Undo”, and brings its
   page,
 }) => {
   const saved = new URL(
-    "../../../tests/saved/files/0.11.0/figure-8-exercise.link",
+    "../../../tests/saved/files/0.12.0/figure-8-exercise.link",
     import.meta.url,
   );
   await page.setViewportSize({ width: 390, height: 664 });

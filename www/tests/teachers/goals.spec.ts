@@ -1,10 +1,11 @@
 /** The goals that “Make an exercise” offers need the work that their words describe. */
 import { checkCode } from "../../pkg/raftarium.js";
+import figure8 from "../../src/features/grading/ready/figure-8.json" with { type: "json" };
 import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/draft.js";
 import { beginningsOf } from "../../src/features/guide/exercise/fields.js";
 import { goalOf, nameOf } from "../../src/features/guide/exercise/goals.js";
 import { expect, test } from "../cluster.js";
-import { ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "../laboratory/moves.js";
+import { actionOf, ELECT_R1, FIGURE_8, makeMove, PUT_ANSWERED } from "../laboratory/moves.js";
 import { withLearner } from "../lessons/learner.js";
 
 const TO_ALL = "h1 1>2 2>1 1>3 3>1 1>4 4>1 1>5 5>1";
@@ -57,5 +58,27 @@ test(
     expect(beginnings.map(({ before }) => before).slice(0, 8)).toEqual([
       0, 9, 10, 11, 18, 20, 21, 23,
     ]);
+  }),
+);
+
+test(
+  "Figure 8 calls x = 2 lost only once no log holds it",
+  withLearner((learner) => {
+    const { controller } = learner;
+    controller.open(JSON.stringify({ ...figure8, own_seed: false }));
+    learner.watch();
+    const lossAfter = (moves: string) => {
+      for (const move of moves.split(" ")) {
+        learner.play(actionOf(move, learner.simulation));
+      }
+      const logs = learner.view.replicas.map(({ log }) => log.terms.join(""));
+      // The goals are the task's own, and then its two cases.
+      return [logs.join(" "), learner.simulation.goals()[2]?.holds];
+    };
+    // R5 copies x = 2 to R4 alone, and then R1 overwrites R5. R4 can still win.
+    const copied = "r5 t5 t5 5>1 1>5 5>2 2>5 5>4 4>5 5>4 xx";
+    const overwritten = "t1 1>2 2>1 1>3 3>1 1>5 5>1 1>5";
+    expect(lossAfter(`${copied} ${overwritten}`)).toEqual(["1 1 1 2 1", false]);
+    expect(lossAfter("1>4 4>1 1>4")).toEqual(["1 1 1 1 1", true]);
   }),
 );
