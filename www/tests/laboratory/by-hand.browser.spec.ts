@@ -136,6 +136,23 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
     await expect(cluster.locator("raft-now .narration")).toBeVisible();
   });
 
+  await test.step("a screen reader gets no sign, and “Explain” leaves room for three messages", async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await reopen(cluster, "by-hand", 0);
+    for (const move of "t1 >> >> 1>2".split(" ")) {
+      await buttonOf(cluster, move).click();
+    }
+    const list = cluster.locator("raft-messages");
+    await expect(buttonOf(list, "1>3")).toHaveAccessibleName(/: I lead term 1$/);
+    await expect(buttonOf(list, "2>1")).toHaveAccessibleName(/: I follow you$/);
+    expect(await list.ariaSnapshot()).not.toMatch(/[♥✓]/);
+    const explain = cluster.getByRole("button", { name: "Explain", exact: true });
+    await explain.click();
+    await expect(cluster.getByRole("tab", { name: "Narration" })).toBeVisible();
+    await expect(list.getByRole("row").nth(2)).toBeInViewport({ ratio: 0.95 });
+    await explain.click();
+  });
+
   await test.step("the long sentence about a flaw covers no move", async () => {
     // The last of these moves commits an entry of an older term. A link leads up to it.
     const moves = FIGURE_8.split(" ").slice(0, 32);

@@ -113,12 +113,15 @@ export const movesLayout = css`
         max-height: 100%;
         overflow-y: auto;
       }
-      /* The two panels share one column. */
+      /* The two panels share one column. If the window allows it, the moves keep room for three messages. */
+      .moves.sided {
+        --_moves-end: clamp(62%, var(--_panel-top) + 24.25rem, 100% - 12rem);
+      }
       .moves.sided > raft-network {
-        bottom: 38%;
+        bottom: calc(100% - var(--_moves-end));
       }
       .moves.sided > .sides {
-        top: calc(62% + var(--_gap));
+        top: calc(var(--_moves-end) + var(--_gap));
       }
       /* Without a picture, the panel is all there is. */
       .laboratory:not(:has(raft-stage)) > raft-network {

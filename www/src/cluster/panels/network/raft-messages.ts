@@ -5,7 +5,7 @@ import byHand from "../../../../../src/text/en/by-hand.json" with { type: "json"
 import names from "../../../../../src/text/en/messages.json" with { type: "json" };
 import words from "../../../../../src/text/en/table.json" with { type: "json" };
 import type { Action, View } from "../../../../pkg/raftarium.js";
-import { fullWords } from "../../../base/text/message-words.js";
+import { listedWords } from "../../../base/text/message-words.js";
 import { messageName, messageText } from "../../../base/text/messages.js";
 import { endName, labelled } from "../../../base/text/names.js";
 import { counted, joined, say } from "../../../base/text/say.js";
@@ -168,9 +168,7 @@ export class RaftMessages extends Part {
     const { id, kind, term, held, duplicate } = message;
     const [from, to] = [endName(message.from), endName(message.to)];
     const detail = this.controller.state.shown.run?.look((world) => world.message(id));
-    const content =
-      detail &&
-      joined("phrases", fullWords(detail, view, { logs: true, terms: true, cells: [] }).lines);
+    const content = detail && listedWords(detail, view);
     const spoken = labelled(messageText(message), content ?? "");
     const facts = joined("phrases", [
       term > 0 && say(names.in_term, { term }),
