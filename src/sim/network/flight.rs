@@ -72,6 +72,12 @@ impl Flight {
         self.places.iter().filter_map(|slot| slot.packet.as_deref())
     }
 
+    /// Returns the messages with a higher ID, without visiting the others.
+    pub(super) fn after(&self, id: MessageId) -> impl Iterator<Item = &Packet> {
+        let first = self.places.partition_point(|slot| slot.id <= id);
+        (self.places.range(first..)).filter_map(|slot| slot.packet.as_deref())
+    }
+
     fn place(&self, id: MessageId) -> Option<usize> {
         self.places.binary_search_by_key(&id, |slot| slot.id).ok()
     }
@@ -117,6 +123,8 @@ mod tests {
         assert!(flight.places.len() <= 2 * GAPS_MIN + 4);
         let ids: Vec<u64> = flight.iter().map(|it| it.id.0).collect();
         assert_eq!(ids, [1, 9_997, 9_998, 9_999]);
+        let later = flight.after(MessageId(9_997)).map(|it| it.id.0);
+        assert_eq!(later.collect::<Vec<_>>(), [9_998, 9_999]);
         assert_eq!(flight.len(), 4);
         assert!(flight.remove(MessageId(1)).is_some());
         assert_eq!(flight.places.len(), 3);

@@ -251,6 +251,11 @@ impl Network {
         self.packets.iter()
     }
 
+    /// Returns the messages in the network that were sent after this one, ordered by ID.
+    pub(super) fn packets_after(&self, id: MessageId) -> impl Iterator<Item = &Packet> {
+        self.packets.after(id)
+    }
+
     /// Removes a message from the network and returns it.
     pub(super) fn take(&mut self, id: MessageId, schedule: &mut Schedule) -> Option<Packet> {
         let packet = self.packets.remove(id)?;

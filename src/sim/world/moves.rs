@@ -87,7 +87,7 @@ impl World {
         self.observers.deliveries.push(delivery);
         self.hand_over(id);
         delivery = self.observers.deliveries.pop().expect("it was just added");
-        let sent = self.network.packets().filter(|packet| packet.id > newest);
+        let sent = self.network.packets_after(newest);
         delivery.sent = sent.map(MessageSummary::of).collect();
         if let Some((replica, old_log)) = receiver.zip(old_log) {
             delivery.after = self.receiver_state(replica);
@@ -115,6 +115,11 @@ impl World {
     fn overwritten(&self, id: ReplicaId, old_log: &Log) -> Option<Overwritten> {
         let replica = &self.server(id).volatile()?.replica;
         let log = replica.log();
+        // Only the end of a log is ever deleted, so most messages need no search.
+        let last = old_log.last();
+        if log.term_at(last.index) == Some(last.term) {
+            return None;
+        }
         let deleted: Vec<EntryView> = old_log
             .entries_from(log.first_index().max(old_log.first_index()))
             .filter(|entry| log.term_at(entry.index) != Some(entry.term))

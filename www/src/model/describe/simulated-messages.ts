@@ -26,15 +26,29 @@ const WAITING_SHARE = { request: 0.56, reply: 0.4 };
 /** The picture has room for the words of this many waiting messages. The earlier ones are dots. */
 const NEWEST_WORDED = 9;
 
-export function messagesOf(
+/** Returns a scene's messages, and in a run by hand the counts of the old ones. */
+export function networkOf(
   frame: Frame,
   details: DetailCache,
-  { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step, pointed = [] }: SceneOptions,
+  options: SceneOptions,
+): { messages: Message[]; backlogs: Scene["backlogs"] } {
+  const { view } = frame;
+  if (view.offers.links) {
+    return { messages: movingMessages(frame, details, options), backlogs: undefined };
+  }
+  const waiting = readMessages(frame.messages, Infinity);
+  return {
+    messages: waitingMessages(waiting, view, details, options),
+    backlogs: backlogsOf(waiting, view),
+  };
+}
+
+function movingMessages(
+  frame: Frame,
+  details: DetailCache,
+  { isFast, hidesTerms, spotlight, showsMessage, wordsOf, step }: SceneOptions,
 ): Message[] {
   const { view, messages: rows, nowUs } = frame;
-  if (!view.offers.links) {
-    return waitingMessages(frame, details, pointed, hidesTerms);
-  }
   const isWorded =
     !isFast && view.replicas.length <= LINKED_MAX && (wordsOf || countMessages(rows) <= WORDED_MAX);
   const awaited = step === undefined ? [] : messagesUnder(step, details.storyMessages(view));
@@ -75,14 +89,12 @@ export function messagesOf(
 
 /** In a run by hand, the old messages would pile up, so they are drawn only while they are `pointed` at. */
 function waitingMessages(
-  { view, messages }: Frame,
+  waiting: readonly InFlight[],
+  view: View,
   details: DetailCache,
-  pointed: readonly (number | undefined)[],
-  hidesTerms: boolean | undefined,
+  { hidesTerms, pointed = [] }: SceneOptions,
 ): Message[] {
-  const drawn = readMessages(messages, Infinity)
-    .filter(({ id, old }) => !old || pointed.includes(id))
-    .slice(-SHOWN_MAX);
+  const drawn = waiting.filter(({ id, old }) => !old || pointed.includes(id)).slice(-SHOWN_MAX);
   const isSmall = view.replicas.length <= LINKED_MAX;
   return drawn.map((message, place) => {
     const isWorded = place >= drawn.length - NEWEST_WORDED || pointed.includes(message.id);
@@ -94,15 +106,17 @@ function waitingMessages(
 }
 
 /** Counts the old messages on each link. A large cluster has no room for such counts. */
-export function backlogsOf({ view, messages }: Frame): Scene["backlogs"] {
-  if (view.offers.links || view.replicas.length > LINKED_MAX) {
+function backlogsOf(waiting: readonly InFlight[], { replicas }: View): Scene["backlogs"] {
+  if (replicas.length > LINKED_MAX) {
     return undefined;
   }
-  const old = readMessages(messages, Infinity).filter((message) => message.old);
-  return pairsOf(view.replicas.length).flatMap((link) => {
-    const ends = [link.from, link.to];
-    const { length } = old.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
-    return length > 0 ? { ...link, count: length } : [];
+  const keyOf = ({ from, to }: Pick<InFlight, "from" | "to">) =>
+    Math.min(from, to) * replicas.length + Math.max(from, to);
+  const old = waiting.filter((message) => message.old);
+  const byLink = Map.groupBy(old, keyOf);
+  return pairsOf(replicas.length).flatMap((link) => {
+    const count = byLink.get(keyOf(link))?.length;
+    return count ? { ...link, count } : [];
   });
 }
 

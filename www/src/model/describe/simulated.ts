@@ -15,7 +15,7 @@ import { isBroken } from "./find-harm.js";
 import { majoritiesIn } from "./majorities.js";
 import type { SceneOptions } from "./options.js";
 import { flashesOf } from "./simulated-flashes.js";
-import { backlogsOf, messagesOf } from "./simulated-messages.js";
+import { networkOf } from "./simulated-messages.js";
 import { replicasOf } from "./simulated-replicas.js";
 
 export { entryReader } from "./simulated-replicas.js";
@@ -24,13 +24,14 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
   const { view } = frame;
   const clients = seatedClients(view);
   const ids = new Set(clients.map(({ id }) => id));
+  const { messages, backlogs } = networkOf(frame, details, options);
   return {
     replicas: replicasOf(frame, details, options),
     clients: clients.map((client) => clientOf(client, frame, options)),
-    messages: messagesOf(frame, details, options).filter(({ from, to }) =>
+    messages: messages.filter(({ from, to }) =>
       [from, to].every((end) => end > 0 || ids.has(-end)),
     ),
-    backlogs: backlogsOf(frame),
+    backlogs,
     cuts: view.cuts,
     clogs: view.clogs,
     logs: logsOf(view, details),
