@@ -182,8 +182,8 @@ pub enum Action {
         /// Which message.
         message: MessageId,
     },
-    /// One round of messages arrives, in the order of their sending: all whose receivers are running, except for the old
-    /// messages of a run by hand. Their replies stay in the network. The round stops at a violation.
+    /// In a run by hand, one round of messages arrives, in the order of their sending: all that are not old and whose
+    /// receivers are running. Their replies stay in the network. The round stops at a violation.
     DeliverAll {},
     /// All messages in the network are lost.
     DropAll {},

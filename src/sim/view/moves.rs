@@ -54,7 +54,7 @@ pub struct Overwritten {
     pub was_on_majority: bool,
 }
 
-/// An election that no candidate can win, whichever of the waiting messages arrive.
+/// An election that none of its candidates can win, whichever of the waiting messages arrive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct LostElection {
@@ -62,6 +62,8 @@ pub struct LostElection {
     pub term: Term,
     /// The candidates of that term.
     pub candidates: Vec<ReplicaId>,
+    /// True if the candidates have split the votes. Otherwise lost messages, crashes or their logs defeat them.
+    pub is_split: bool,
     /// The replica that already leads that term, if any.
     pub leader: Option<ReplicaId>,
     /// The crashed replicas whose votes could still decide the election after a restart.

@@ -200,7 +200,7 @@ fn defeat(lost: &LostElection) -> Text {
     let (candidates, term) = (names(&lost.candidates), lost.term);
     match lost.leader {
         Some(leader) => sentence!(term_has_leader, candidates, term, leader),
-        None if lost.candidates.len() > 1 => sentence!(votes_split, candidates, term),
+        None if lost.is_split => sentence!(votes_split, candidates, term),
         None => sentence!(cannot_win, candidates, term),
     }
 }

@@ -3,28 +3,40 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::flaw::Flaw;
 use raftarium_raft::rules::{VoteRequest, Voter};
-use raftarium_raft::{Replica, ReplicaId, Role, VoteDecision, VotePurpose};
+use raftarium_raft::{Membership, Replica, ReplicaId, Role, VoteDecision, VotePurpose};
 
 use super::World;
 use crate::server::Server;
 use crate::view::moves::LostElection;
 use crate::view::{Endpoint, MessageKind, RoleKind};
 
+/// The flaws under which a candidate may win with votes that this module does not count.
+const MISCOUNTING: [Flaw; 5] = [
+    Flaw::VoteForgotten,
+    Flaw::UnionQuorum,
+    Flaw::HalfIsMajority,
+    Flaw::CountsLearners,
+    Flaw::CountsOldAnswers,
+];
+
 impl World {
-    /// Returns the election of a run by hand, if it has candidates and none of them can win. A broken rule may change
-    /// the count, so nothing is claimed then.
+    /// Returns the latest election of a run by hand, if none of its candidates can win. Nothing is claimed under a flaw
+    /// that changes the count.
     #[doc(hidden)]
     pub fn lost_election(&self) -> Option<LostElection> {
-        let candidates: Vec<&Replica> = (self.servers.iter())
+        let mut candidates: Vec<&Replica> = (self.servers.iter())
             .filter(|server| server.role() == RoleKind::Candidate)
             .filter_map(|server| Some(&server.volatile()?.replica))
             .collect();
-        let newest = candidates.iter().max_by_key(|replica| replica.term())?;
+        let newest = *candidates.iter().max_by_key(|replica| replica.term())?;
         let term = newest.term();
+        candidates.retain(|replica| replica.term() == term);
         let leader = self.leaders().max_by_key(|leader| leader.term);
+        let miscounts = |server: &Server| MISCOUNTING.iter().any(|&it| server.flaws().has(it));
         if !self.scenario.by_hand
-            || candidates.iter().any(|it| it.flaws().any_ever())
+            || self.servers.iter().any(miscounts)
             || leader.as_ref().is_some_and(|leader| leader.term > term)
         {
             return None;
@@ -43,14 +55,33 @@ impl World {
                 deciders.extend(voters.filter(|&id| !is_up(id) && !has(id) && may_get(id)));
             }
         }
-        let rivals = candidates.iter().filter(|replica| replica.term() == term);
         Some(LostElection {
             term,
-            candidates: rivals.map(|replica| replica.id()).collect(),
+            candidates: candidates.iter().map(|replica| replica.id()).collect(),
+            is_split: self.is_split(&candidates, newest.membership()),
             leader: leader.filter(|it| it.term == term).map(|it| it.id),
             deciders: deciders.into_iter().collect(),
             lacks_voters: !newest.membership().is_quorum(is_up),
         })
+    }
+
+    /// True if a majority has voted for the rivals of one term, but no majority for one of them. If the rivals have
+    /// only their own votes, those must also leave too few free ones. Otherwise lost messages are the cause.
+    fn is_split(&self, rivals: &[&Replica], membership: &Membership) -> bool {
+        let has_voted_for = |rival: &Replica, voter| {
+            let durable = &self.server(voter).disk().durable;
+            (durable.term, durable.voted_for) == (rival.term(), Some(rival.id()))
+                || self.has_vote_coming(rival, voter)
+        };
+        let voters: BTreeSet<ReplicaId> = (membership.all_voters())
+            .filter(|&voter| rivals.iter().any(|rival| has_voted_for(rival, voter)))
+            .collect();
+        let are_all_rivals = (voters.iter()).all(|&id| rivals.iter().any(|it| it.id() == id));
+        let is_free = |id| !voters.contains(&id) && self.server(id).volatile().is_some();
+        let has_enough = |rival: &&Replica| {
+            membership.is_quorum(|id| has_voted_for(rival, id) || (are_all_rivals && is_free(id)))
+        };
+        membership.is_quorum(|id| voters.contains(&id)) && !rivals.iter().any(has_enough)
     }
 
     /// True if the candidate has counted this vote, or the vote waits in the network.
@@ -114,6 +145,5 @@ fn vote_of(server: &Server, candidate: &Replica) -> VoteDecision {
         last_log: candidate.log().last(),
         purpose: VotePurpose::Election,
     };
-    let replica = server.volatile().map_or(candidate, |it| &it.replica);
-    replica.flaws().decide_vote(&voter, &request)
+    server.flaws().decide_vote(&voter, &request)
 }

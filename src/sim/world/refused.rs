@@ -65,6 +65,8 @@ pub enum Refused {
     NoMessages,
     /// Every message in the network is old, or its receiver is not running.
     EmptyRound,
+    /// Only a run by hand delivers its messages in rounds.
+    NoRounds,
     /// The message has arrived, or was lost, or has never been sent.
     NoSuchMessage(MessageId),
     /// The message is already stopped: it is held explicitly, or waits in a clogged link or at a paused
@@ -134,6 +136,7 @@ impl Refused {
             Self::NotWaiting(ClientId(id)) => sentence!(not_waiting, id),
             Self::NoMessages => sentence!(no_messages),
             Self::EmptyRound => sentence!(empty_round),
+            Self::NoRounds => sentence!(no_rounds),
             Self::NotDue => sentence!(not_due),
         }
     }

@@ -55,6 +55,7 @@ pub(super) fn resolve(
         }
         Action::TransferLeadership { to: None } => must_transfer(world, None)?,
         Action::Wake { client } if world.scenario.by_hand => must_wait(world, *client)?,
+        Action::DeliverAll {} if !world.scenario.by_hand => return Err(Refused::NoRounds),
         Action::DeliverAll {} | Action::DropAll {} if world.network.in_flight() == 0 => {
             return Err(Refused::NoMessages);
         }

@@ -112,12 +112,12 @@ fn no_action_hurts() {
     if has_few_seeds() {
         return;
     }
-    // Some actions rarely succeed: those that the world schedules by itself, and `format`, which needs a
-    // replica that all know to be removed.
+    // Some actions rarely succeed: those that the world schedules by itself, `format`, which needs a
+    // replica that all know to be removed, and `deliver_all`, which needs the one scenario by hand.
     for name in names_of_actions() {
         let (done, refused) = tally.get(&name).copied().unwrap_or_default();
         assert!(done + refused > 0, "{name} was never tried");
-        let rare = ["persist", "wake", "offer", "format"].contains(&name.as_str());
+        let rare = ["persist", "wake", "offer", "format", "deliver_all"].contains(&name.as_str());
         assert!(done > 0 || rare, "{name} was never done");
     }
 }

@@ -10,11 +10,12 @@ pub(crate) fn scenario() -> Json {
                 .as_object()
                 .and_then(|it| it.iter().next())
                 .expect("it has one");
-            // Leave out the actions that an author cannot write: those that the world schedules itself, and
-            // those on a message.
+            // Leave out the actions that an author cannot write: those that the world schedules itself,
+            // those on a message, and the one that needs a run by hand.
             let by_itself = ["tick", "persist", "wake", "offer"];
             let of_messages = ["deliver", "drop", "duplicate", "hold", "release"];
-            !by_itself.contains(&&**name) && !of_messages.contains(&&**name)
+            let is_by_hand = name == "deliver_all";
+            !by_itself.contains(&&**name) && !of_messages.contains(&&**name) && !is_by_hand
         })
         .map(|action| json!({ "at_us": 5, "do": action }))
         .collect();

@@ -1,6 +1,6 @@
 /** Runs by hand, in which the reader delivers each message. */
 
-import { type Action, checkFigure, type Offers } from "../../pkg/raftarium.js";
+import { type Action, checkFigure, MessageField, type Offers } from "../../pkg/raftarium.js";
 import { branchName } from "../../src/base/text/branches.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { narratedStepsOf, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
@@ -10,7 +10,9 @@ import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/commands.js";
 import { perform, suits } from "../../src/model/demonstrations.js";
 import { pictureFor } from "../../src/model/describe/narrator-picture.js";
+import { sceneOf as simulatedScene } from "../../src/model/describe/simulated.js";
 import { moveText } from "../../src/model/narrator/move-text.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
 import { EVERY_CASE, generator, seeds } from "../wide.js";
@@ -129,6 +131,37 @@ test("the line names a split vote as soon as no candidate can win, and says what
   const [defeat, next] = play(lab, `${ELECT_R1} t5 h1`).slice(-2);
   expect(defeat).toContain("R5 cannot win term 1, which R1 already leads");
   expect(next).not.toContain("cannot win");
+});
+
+test("the line blames lost messages and crashes on no split vote", ({ lab }) => {
+  begin(lab);
+  expect(play(lab, "t1 t2 xx").at(-1)).toContain("R1 and R2 can no longer win term 1. A new");
+  begin(lab);
+  expect(play(lab, "c3 c4 c5 t1 t2").at(-1)).toMatch(
+    /R1 and R2 cannot win term 1 with the votes of the running replicas\. .* restart some/,
+  );
+});
+
+test("neither a flaw in commits nor an earlier term's candidate hides a split vote", ({ lab }) => {
+  begin(lab);
+  lab.controller.attempt({ break_rule: { flaw: "commits-older-term" } });
+  expect(play(lab, SPLIT_VOTE).at(-1)).toContain("have split the votes of term 1");
+  begin(lab);
+  expect(play(lab, "t1 1>4 1>5 t2 t2 t3 t3 t4 2>5 2x1").at(-1)).toContain(
+    "split the votes of term 2",
+  );
+});
+
+test("beside the leader of an earlier term, the line names a candidate's defeat once", ({
+  lab,
+}) => {
+  for (const defeat of ["xx", "5x1 5x2 5x3"]) {
+    begin(lab);
+    play(lab, "t1 >> >> >> >> t5");
+    const lines = play(lab, `${defeat} p1 0>1 1>2 2>1 1x3`);
+    const told = lines.flatMap((line, at) => (line.includes("R5 can no longer win") ? at : []));
+    expect(told, defeat).toEqual([defeat.split(" ").length - 1]);
+  }
 });
 
 test("the line gives the rule for a second copy of a vote, and for stepping down", ({ lab }) => {
@@ -250,6 +283,24 @@ test("the picture has the current messages, counts the old ones, and shows one t
   expect(sceneOf(lab)?.backlogs).toEqual([2, 3, 4, 5].map((to) => ({ from: 1, to, count: 1 })));
   lab.controller.pointAtMessage(3);
   expect(drawnIds(lab)).toEqual([3, 6, 7, 8, 9]);
+});
+
+test("a scene decodes each waiting message once", ({ lab }) => {
+  begin(lab);
+  play(lab, "t1 t2 t2 t3 t3 t3");
+  const { simulation } = lab;
+  const rows = simulation.messages();
+  let reads = 0;
+  const messages = new Proxy(rows, {
+    get: (_, key) => {
+      reads += Number(key === String(MessageField.Id));
+      return Reflect.get(rows, key);
+    },
+  });
+  const frame = { view: lab.view, messages, nowUs: simulation.nowUs, recent: [] };
+  const { backlogs } = simulatedScene(frame, new DetailCache((look) => look(simulation)));
+  expect(backlogs).toContainEqual({ from: 2, to: 3, count: 4 });
+  expect(reads).toBe(1);
 });
 
 test("a dropped message's cross goes at the next move", ({ lab }) => {

@@ -17,11 +17,14 @@ export const FIGURE_8 = [
 const VERBS = { t: "time_out", h: "heartbeat", c: "crash", r: "restart" } as const;
 const LABELS = { t: "Time out", h: "Heartbeat", c: "Crash", r: "Restart", p: "Put here" } as const;
 
-/** `t1` makes R1 time out, and so on. `1>2` delivers the newest such message, and `1x2` drops it. The number 0 is any client. `>>` delivers all. */
+/** `t1` makes R1 time out, and so on. `1>2` delivers the newest such message, and `1x2` drops it. The number 0 is any client. `>>` delivers all, and `xx` drops all. */
 export function actionOf(move: string, world: Simulation): Action {
   const [first = "", second = "", third] = move;
   if (move === ">>") {
     return { deliver_all: {} };
+  }
+  if (move === "xx") {
+    return { drop_all: {} };
   }
   if (third === undefined) {
     return { [VERBS[first as keyof typeof VERBS]]: { replica: Number(second) } } as Action;

@@ -5,7 +5,7 @@ import { actionText } from "../../base/text/actions.js";
 import { noticeText, noticeWeight } from "../../base/text/events/notices.js";
 import { keepPairs, replicaName, replicaNames } from "../../base/text/names.js";
 import { counted, joined, say } from "../../base/text/say.js";
-import { type Clause, clausesOf } from "./arrivals.js";
+import { clausesOf } from "./arrivals.js";
 import { type MoveFact, reportMove } from "./moves.js";
 
 /** A round's sentence has room for this many outcomes. */
@@ -54,10 +54,8 @@ function actionTexts({ action, message, notices, asked, leader }: MoveFact) {
 
 /** Counts the arrivals, and gives their most important outcomes. Replicas that did the same share a sentence. */
 function roundTexts(move: MoveFact): string[] {
-  const groups = new Map<string, Clause[]>();
-  for (const clause of move.arrivals.flatMap((arrival) => clausesOf(arrival, move))) {
-    groups.set(clause.topic, [...(groups.get(clause.topic) ?? []), clause]);
-  }
+  const clauses = move.arrivals.flatMap((arrival) => clausesOf(arrival, move));
+  const groups = Map.groupBy(clauses, ({ topic }) => topic);
   const outcomes = [...groups.values()].flatMap((group) => {
     const main = group.reduce((one, other) => (other.weight >= one.weight ? other : one));
     const subjects = [...new Set(group.map(({ subject }) => subject))].sort((a, b) => a - b);
@@ -75,12 +73,14 @@ function roundTexts(move: MoveFact): string[] {
   ];
 }
 
-function lostText({ term, candidates, leader, deciders, lacks_voters }: LostElection): string {
+function lostText(lost: LostElection): string {
+  const { term, candidates, is_split, leader, deciders, lacks_voters } = lost;
+  const unsplit = deciders.length > 0 ? words.cannot_win_yet : words.cannot_win;
   const values = { term, candidates: replicaNames(candidates) };
   const defeat =
     leader !== undefined
       ? say(words.term_has_leader, { ...values, leader: replicaName(leader) })
-      : say(candidates.length > 1 ? words.votes_split : words.cannot_win, values);
+      : say(is_split ? words.votes_split : unsplit, values);
   const replicas = replicaNames(deciders);
   if (lacks_voters) {
     return joined("sentences", [defeat, words.restart_first]);

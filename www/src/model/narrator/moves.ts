@@ -6,6 +6,7 @@ import type {
   Action,
   Delivery,
   LostElection,
+  MessageKind,
   MessageSummary,
   Notice,
   Simulation,
@@ -16,6 +17,8 @@ import { talliesOf } from "../../base/wasm/membership.js";
 import { comparesLengths } from "../../base/wasm/rules.js";
 import type { Tally } from "../../picture/scene/scene.js";
 import { copiesAt } from "./hops.js";
+
+const BRING_VOTES = new Set<MessageKind>(["request_vote", "vote_granted"]);
 
 export interface MoveFact {
   readonly kind: "move";
@@ -54,6 +57,8 @@ export function reportMove(world: Simulation): MoveFact | undefined {
     ({ kind }, place) => kind === "client_request" && times[place] === view.now_us,
   );
   const lost = world.lostElection();
+  const matters =
+    lost && (view.leader === undefined || isNews(lost, done.action, notices, arrivals));
   return {
     kind: "move",
     action: done.action,
@@ -63,7 +68,7 @@ export function reportMove(world: Simulation): MoveFact | undefined {
     asked: request?.to,
     leader: view.leader,
     waiting: view.clients.filter(({ current }) => current).map(({ id }) => id),
-    lost: lost && isNews(lost, notices, arrivals) ? lost : undefined,
+    lost: matters ? lost : undefined,
   };
 }
 
@@ -80,16 +85,26 @@ function arrivalOf(delivery: Delivery, world: Simulation, view: View): Arrival {
   return { ...delivery, tallies, votesByLength: comparesLengths(view.rules, receiver.id) };
 }
 
-/** Beside a leader, the cluster works, so a candidate's defeat matters only in a move of its own election. */
+/** Beside a leader of any term, the cluster works, so a candidate's defeat matters only in a move of its own election. */
 function isNews(
-  { leader }: LostElection,
+  { term, leader }: LostElection,
+  action: Action,
   notices: readonly Notice[],
   arrivals: readonly Delivery[],
 ): boolean {
-  const isBallot = ({ message: { kind }, after }: Delivery) =>
-    kind === "request_vote" || (kind.startsWith("vote_") && after?.role === "candidate");
+  const isBallot = ({ message, after }: Delivery) =>
+    message.term === term &&
+    (message.kind === "request_vote" ||
+      (message.kind.startsWith("vote_") && after?.role === "candidate"));
+  // Only a candidate whose term has no leader can be defeated by a fault.
+  const costsVotes =
+    leader === undefined &&
+    ("crash" in action ||
+      notices.some(
+        ({ what }) => "message_lost" in what && BRING_VOTES.has(what.message_lost.kind),
+      ));
   return (
-    leader === undefined ||
+    costsVotes ||
     notices.some(({ what }) => "election_started" in what) ||
     (arrivals.length > 0 && arrivals.every(isBallot))
   );

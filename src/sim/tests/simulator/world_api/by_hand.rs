@@ -399,6 +399,11 @@ fn an_election_is_lost_once_no_waiting_request_or_vote_can_decide_it() {
         ("t1 xx", Some((vec![1], vec![], false))),
         ("c3 c4 c5 t1", Some((vec![1], vec![3, 4, 5], true))),
         ("t1 t2 t3 1>4 2>5 t1", None),
+        // The two votes that wait could still elect R1, but in an earlier term.
+        (
+            "t1 1>4 1>5 t2 t2 t3 t3 t4 2>5 2x1",
+            Some((vec![2, 3, 4], vec![], false)),
+        ),
     ] {
         let timeline = played(moves);
         let world = timeline.world();
@@ -406,6 +411,59 @@ fn an_election_is_lost_once_no_waiting_request_or_vote_can_decide_it() {
         let found = lost.map(|it| (ids(&it.candidates), ids(&it.deciders), it.lacks_voters));
         assert_eq!(found, expected, "{moves}");
     }
+}
+
+#[test]
+fn a_vote_is_split_only_if_the_rivals_votes_defeat_each_candidate() {
+    for (moves, is_split) in [
+        ("t1 t2 t3 1>4 2>5", true),
+        ("t1 t2 t3 t4", true),
+        ("t1 t2 1>3 2>4 1x5 2x5", true),
+        ("c5 t1 t2 1>3 2>4", true),
+        ("c4 c5 t1 t2 t3", true),
+        ("t1 t2 xx", false),
+        ("t1 t2 t3 xx", false),
+        ("c3 c4 c5 t1 t2", false),
+        ("t1 t2 1>3 1>4 xx", false),
+    ] {
+        let timeline = played(moves);
+        let world = timeline.world();
+        let lost = world.lost_election().expect(moves);
+        let why = world.explain(Question::Replica { replica: R1 }).unwrap();
+        let says_split = (why.needs.iter()).any(|it| it.english().contains("have split"));
+        assert_eq!((lost.is_split, says_split), (is_split, is_split), "{moves}");
+    }
+}
+
+#[test]
+fn only_a_flaw_that_changes_the_count_hides_a_split_vote() {
+    for (flaw, is_lost) in [
+        (Flaw::CommitsOlderTerm, true),
+        (Flaw::IgnoresOlderLog, true),
+        (Flaw::VotesTwice, false),
+        (Flaw::CountsOldAnswers, false),
+    ] {
+        let mut timeline = Timeline::new(scenario(), 1);
+        let break_rule = json!({ "break_rule": { "flaw": flaw } });
+        timeline.apply(action(&break_rule)).unwrap();
+        play(&mut timeline, "t1 t2 t3 1>4 2>5");
+        let lost = timeline.world().lost_election();
+        assert_eq!(lost.is_some(), is_lost, "{flaw:?}");
+    }
+}
+
+#[test]
+fn a_timed_run_refuses_a_round() {
+    let mut world = World::new(Scenario::default(), 1);
+    while world.messages().next().is_none() {
+        world.step().unwrap();
+    }
+    assert_eq!(world.apply(Action::DeliverAll {}), Err(Refused::NoRounds));
+    let mut json = json!({ "actions": [{ "at_us": 0, "do": { "deliver_all": {} } }] });
+    let error = Scenario::from_json(&json.to_string()).unwrap_err();
+    assert_eq!(error.path, "actions[0].do");
+    json["by_hand"] = true.into();
+    Scenario::from_json(&json.to_string()).unwrap();
 }
 
 #[test]
@@ -424,24 +482,28 @@ fn why_concludes_that_the_votes_are_split() {
 #[test]
 fn no_deliveries_win_an_election_that_is_called_lost() {
     let mut claims = 0;
-    for seed in 1..=40 {
+    let flaws = [None; 40].into_iter().chain(Flaw::all().map(Some));
+    for (seed, flaw) in (1..).zip(flaws) {
         let mut rng = Pcg32::new(seed, 1);
-        let mut world = World::new(scenario(), seed);
+        let mut world = World::new(Scenario { flaw, ..scenario() }, seed);
         for _ in 0..100 {
             let _ = world.apply(random_move(&world, &mut rng));
-            if world.lost_election().is_none() {
+            let Some(lost) = world.lost_election() else {
                 continue;
-            }
+            };
             claims += 1;
             let mut copy = world.clone();
             for _ in 0..40 {
                 let action = random_move(&copy, &mut rng);
                 if matches!(action, Action::Deliver { .. } | Action::DeliverAll {}) {
                     let _ = copy.apply(action);
+                    let has_won = copy.view().replicas.iter().any(|it| {
+                        (it.role, it.term) == (RoleKind::Leader, lost.term)
+                            && lost.candidates.contains(&it.id)
+                    });
+                    assert!(!has_won, "{seed} {flaw:?}");
                 }
             }
-            let won = |world: &World| world.counters().elections_won;
-            assert_eq!(won(&copy), won(&world), "{seed}");
         }
     }
     assert!(claims > 100, "{claims}");
