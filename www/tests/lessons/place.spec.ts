@@ -322,3 +322,32 @@ test("a refused put is no move, and a put to a replica keeps that replica", asyn
   expect(tab.learner.state.made).toHaveLength(2);
   tab.learner.controller.session.detach();
 });
+
+test(
+  "a lesson that returns from the laboratory shows its own step's moment",
+  withLearner((learner) => {
+    const { guide, controller } = learner;
+    const playInLaboratory = () => {
+      guide.close();
+      learner.goTo(learner.view.now_us + 45_000_000);
+      learner.awaitSeek();
+      guide.open();
+      learner.awaitSeek();
+    };
+    for (const address of ["lesson-3.8.3", "exam-after.4", "lesson-2.3"]) {
+      learner.open(address);
+      const digest = learner.digest;
+      playInLaboratory();
+      expect(learner.digest, address).toBe(digest);
+    }
+    expect(learner.play(...learner.solution).solved).toBe(true);
+
+    // The reader may leave while the step still plays towards its moment.
+    learner.open("lesson-3.8.3");
+    const { now_us } = learner.view;
+    guide.again();
+    expect([learner.state.phase, controller.run?.now.at_us === now_us]).toEqual(["moving", false]);
+    playInLaboratory();
+    expect(learner.view.now_us).toBe(now_us);
+  }),
+);

@@ -5,7 +5,7 @@
  * This file uses no element and no Lit.
  */
 import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
-import type { Action, FigureFinding } from "../../../pkg/raftarium.js";
+import type { Action, Branches, FigureFinding } from "../../../pkg/raftarium.js";
 import { worded } from "../../base/text/say.js";
 import { slowTimersText, withRemedy } from "../../base/text/situation.js";
 import type { Controller } from "../../model/controller.js";
@@ -43,6 +43,8 @@ export class Guide implements GuideListener {
   readonly #bookmark: Bookmark;
   /** True while the guide is shown. A hidden guide does not control playback. */
   #open = false;
+  /** The branch and moment at which the guide was closed, or `"step"` if it was on its way to a step's moment. */
+  #closedAt: Pick<Branches, "shown" | "now"> | "step" | undefined;
   /** The step that the next lesson begins with, and that lesson's place among the lessons. */
   #first = 0;
   #place: Place | undefined;
@@ -90,18 +92,31 @@ export class Guide implements GuideListener {
   open(): void {
     this.#open = true;
     const { run } = this.#controller;
+    const closedAt = this.#closedAt;
+    this.#closedAt = undefined;
     if (run && run !== this.#playback.run) {
       this.#begin(run);
     } else if (this.#state?.exercise && this.school.work.isInTab) {
       // The laboratory has had the same run, and may have changed it.
       this.homework.reopen();
     } else {
+      // The laboratory may have played on, and the step's text is about the step's own moment.
+      if (closedAt === "step") {
+        this.resume();
+      } else if (run && closedAt) {
+        const { shown: branch, now: moment } = closedAt;
+        this.#controller.time.seek({ branch, to: { moment } }, { atOnce: true });
+      }
       this.#bookmark.follow();
     }
   }
 
   /** Stops guiding. The world stays at the shown moment. */
   close(): void {
+    if (this.#open) {
+      const isMoving = this.#state?.phase === "moving";
+      this.#closedAt = isMoving ? "step" : this.#controller.run?.look((world) => world.branches());
+    }
     this.#bookmark.leave();
     this.#open = false;
     // The status line may still describe one of the guide's own jumps in time. It now warns of the
