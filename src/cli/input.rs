@@ -10,6 +10,7 @@ use raftarium_figures::story;
 use raftarium_figures::tables::Table;
 use raftarium_input::{NotTextError, decode_lossy, decode_stream};
 use raftarium_runs::entrance::InputKind;
+use raftarium_runs::test_file;
 use raftarium_sim::scenario::Shipped;
 
 use super::{CliError, files, scenarios};
@@ -38,7 +39,12 @@ impl Input {
             rest: Box::new(io::empty()),
         };
         let name = argument.to_str().filter(|_| !argument.exists());
-        if let Some(text) = link(argument).or_else(|| Some(Shipped::by_name(name?)?.json())) {
+        let test = name
+            .filter(|name| test_file::shipped().iter().any(|(known, _)| known == name))
+            .filter(|_| accepted.contains(&InputKind::RunLink))
+            .map(|name| format!("#course.{name}"));
+        let scenario = || Some(Shipped::by_name(name?)?.json());
+        if let Some(text) = link(argument).or(test.as_deref()).or_else(scenario) {
             input.head = text.into();
             return match input.advice() {
                 Some(advice) => Err(CliError::file(&input.name(), advice)),

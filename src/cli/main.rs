@@ -20,6 +20,7 @@ mod figure;
 mod files;
 mod flaws;
 mod grade;
+mod graded;
 mod help;
 mod import;
 mod input;

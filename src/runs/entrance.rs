@@ -80,7 +80,7 @@ impl InputKind {
 
     /// Recognises each link but that of a story or a table.
     pub fn of_plain_link(text: &str) -> Option<Self> {
-        if link::is_link(text) {
+        if link::is_link(text) || link::TestLink::is_one(text) {
             Some(Self::RunLink)
         } else if lesson::is_exercise(text) {
             Some(Self::of_lesson(text))

@@ -43,14 +43,17 @@ mod trace;
 pub mod values;
 mod why;
 
-pub use course::{CourseFile, course_files, default_choice, is_test_file};
+pub use course::{
+    CourseFile, check_test, course_files, default_choice, graded_scenario, is_test_file,
+    run_with_test,
+};
 use error::throw;
 pub use error::{SimulationError, SimulationErrorCode};
 #[doc(hidden)]
 pub use findings::{FigureFinding, check_figure, misplaced_field};
 pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
-pub use link::{is_link, link_of, open_link};
+pub use link::{is_link, link_of, open_link, open_test_link, test_link_of};
 pub use lists::{
     ShippedScenario, ShippedTitle, flawed_scenarios, message_kinds, shipped_scenarios,
     shipped_titles, variants,

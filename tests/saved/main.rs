@@ -8,6 +8,7 @@ mod catching_up;
 #[cfg(feature = "cli")]
 #[path = "../commands_and_files/example.rs"]
 mod example;
+mod graded;
 mod node;
 #[cfg(feature = "cli")]
 mod notes;

@@ -1,8 +1,9 @@
 //! Prepares one run of a test file for watching. The result is plain data, so the page that plays the run
 //! computes no total by itself.
 
-use raftarium_runs::test_file::{Choice, Decimal, TestFile, shipped};
-use raftarium_sim::scenario::ScenarioError;
+use raftarium_runs::link::TestLink;
+use raftarium_runs::test_file::{Decimal, TestFile};
+use raftarium_sim::scenario::{Scenario, ScenarioError};
 use raftarium_sim::{Moment, Recording};
 use serde::Serialize;
 
@@ -16,7 +17,7 @@ use super::transcript::{ClientMessage, Transcript};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct GradedRun {
-    /// The run's actions.
+    /// The run, whose scenario has the test, and whose actions are marked as the test's.
     pub recording: Recording,
     /// The moment at which the test ends.
     pub end: Moment,
@@ -30,7 +31,7 @@ pub struct GradedRun {
     pub row: Row,
     /// The messages to and from the clients, in the order of their events.
     pub messages: Vec<ClientMessage>,
-    /// The name of the built-in test, if this is its run with the default settings and seed.
+    /// The name of the built-in test, if this is its run with the default settings, so that a `TestLink` opens it.
     pub built_in: Option<String>,
 }
 
@@ -83,23 +84,19 @@ pub struct Grading {
 }
 
 impl Grading {
-    /// Starts the run that a [`Table`](super::Table) makes of this file. The seed defaults to the file's own,
-    /// or else to 1.
+    /// Starts to run a scenario's test. The seed defaults to the scenario's, or else to 1.
     ///
     /// # Errors
-    /// If a setting is out of range.
-    pub fn new(
-        name: &str,
-        file: TestFile,
-        choice: Choice,
-        seed: Option<u64>,
-    ) -> Result<Self, ScenarioError> {
+    /// If the scenario has no valid test, or has a field that the test cannot run with.
+    pub fn new(mut scenario: Scenario, seed: Option<u64>) -> Result<Self, ScenarioError> {
+        let seed = seed.or(scenario.seed).unwrap_or(1);
+        scenario.seed = Some(seed);
+        let file = TestFile::of_scenario(&scenario)?;
         let limits = limits_of(&file);
         let transcript = Transcript::new(file.replicas);
-        let has_own_seed = seed.is_none_or(|seed| seed == file.seed.unwrap_or(1));
-        let is_built_in = has_own_seed && choice == Choice::default() && is_shipped(name, &file);
-        let line = FileRuns::once(name, file, choice);
-        let mut run = line.begin(seed)?;
+        let built_in = is_built_in(&scenario).then(|| scenario.title.clone());
+        let line = FileRuns::once(&scenario.title, file.clone());
+        let mut run = Run::in_scenario(file, scenario, seed);
         run.transcript = Some(transcript);
         let start = TotalsFrom {
             events: 0,
@@ -110,7 +107,7 @@ impl Grading {
             run,
             totals: vec![start],
             limits,
-            built_in: is_built_in.then(|| name.to_owned()),
+            built_in,
         })
     }
 
@@ -131,6 +128,12 @@ impl Grading {
         None
     }
 
+    /// Returns the part of the test's virtual time that has passed, from 0 to 100.
+    pub fn percent(&self) -> u64 {
+        let (now_us, length_us) = self.run.progress_us();
+        100 * now_us / length_us
+    }
+
     /// Runs to the end.
     #[must_use]
     pub fn finish(mut self) -> GradedRun {
@@ -148,16 +151,22 @@ impl Grading {
         let mut line = self.line.clone();
         line.outcomes.push(outcome);
         let transcript = self.run.transcript.clone();
+        let mut recording = self.run.recording();
+        recording.end = Some(end);
+        for intervention in &mut recording.interventions {
+            intervention.by_test = true;
+        }
         GradedRun {
-            recording: Recording {
-                end: Some(end),
-                ..self.run.recording()
-            },
+            recording,
             end,
             totals: self.totals.clone(),
             final_totals,
             limits: self.limits.clone(),
-            row: line.row(),
+            // The scenario has the settings, which need not be a choice of the table.
+            row: Row {
+                settings: String::new(),
+                ..line.row()
+            },
             messages: transcript.map_or_default(|it| it.messages),
             built_in: self.built_in.clone(),
         }
@@ -176,9 +185,13 @@ impl Totals {
     }
 }
 
-fn is_shipped(name: &str, file: &TestFile) -> bool {
-    let found = shipped().iter().find(|(known, _)| *known == name);
-    found.is_some_and(|(_, json)| TestFile::from_json(json).is_ok_and(|it| it == *file))
+fn is_built_in(scenario: &Scenario) -> bool {
+    let link = TestLink {
+        name: scenario.title.clone(),
+        seed: scenario.seed,
+        shown: None,
+    };
+    link.scenario().is_ok_and(|linked| linked == *scenario)
 }
 
 fn limits_of(file: &TestFile) -> Vec<Limit> {

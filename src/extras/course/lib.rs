@@ -5,7 +5,7 @@
 //! and the criteria for a good result. A [`Run`] applies the file to a [`World`](raftarium_sim::World) and
 //! produces an [`Outcome`]. [`Settings`] holds everything that a test file leaves open. A [`Table`] runs many
 //! files, each with one [`Choice`] or several, and reports each file's result. The page and the command line
-//! show the same table. A [`Grading`] prepares one run for watching, with its totals at each moment.
+//! show the same table. A [`Grading`] runs the test that a scenario carries, with its totals at each moment.
 //!
 //! ```
 //! use raftarium_course::Run;

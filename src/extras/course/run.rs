@@ -12,7 +12,7 @@ use raftarium_runs::test_file::{
 };
 use raftarium_sim::action::{Action, Target};
 use raftarium_sim::notice::{AttemptEnd, TraceEvent};
-use raftarium_sim::scenario::{ScenarioError, Workload};
+use raftarium_sim::scenario::{Scenario, ScenarioError, Workload};
 use raftarium_sim::view::Endpoint;
 use raftarium_sim::{Moment, Recorder, Recording, Refused, World};
 
@@ -92,12 +92,17 @@ impl Run {
         title: &str,
     ) -> Result<Self, ScenarioError> {
         let scenario = settings.scenario(&file, title)?;
+        Ok(Self::in_scenario(file, scenario, seed))
+    }
+
+    /// Starts a run in a scenario that [suits the file](TestFile::of_scenario).
+    pub(super) fn in_scenario(file: TestFile, scenario: Scenario, seed: u64) -> Self {
         let mut clients = Clients::new(seed);
         let Plan {
             schedule,
             gets_drawn,
         } = plan(&file, &mut clients);
-        Ok(Self {
+        Self {
             clients,
             gets_drawn,
             faults: Pcg32::fork(seed, "course faults", 0),
@@ -118,7 +123,7 @@ impl Run {
             over: false,
             world: Recorder::new(World::new(scenario, seed)),
             file,
-        })
+        }
     }
 
     /// Runs at most `events_max` events. Returns false once the run is over.

@@ -2,13 +2,13 @@
 //! page and the command line show the same table.
 
 use std::ops::Range;
+use std::sync::Arc;
 
 use raftarium_input::plain::counted;
 use raftarium_runs::test_file::{Choice, TestFile};
-use raftarium_sim::scenario::ScenarioError;
+use raftarium_sim::scenario::{Scenario, ScenarioError};
 use serde::Serialize;
 
-use super::graded::Grading;
 use super::outcome::{Fault, Grade, Outcome, median_of};
 use super::row::{Cell, Row, Standing};
 use super::run::Run;
@@ -52,8 +52,8 @@ pub struct FileRuns {
     pub outcomes: Vec<Outcome>,
     /// The number of runs planned.
     pub runs: u64,
-    /// False if the file's text could not be had, for example because the file is missing.
-    is_readable: bool,
+    /// The file's text, or `None` if it could not be had, for example because the file is missing.
+    text: Option<Arc<str>>,
 }
 
 /// The progress of a table.
@@ -114,7 +114,7 @@ impl Table {
     /// If there are too many files.
     pub fn add(&mut self, name: &str, text: &str) -> Result<(), ScenarioError> {
         let file = TestFile::from_json(text).map_err(|error| error.to_string());
-        self.push(name, &file)
+        self.push(name, &file, Some(&text.into()))
     }
 
     /// Adds a file that can't be read: its row says why.
@@ -122,14 +122,15 @@ impl Table {
     /// # Errors
     /// If there are too many files.
     pub fn refuse(&mut self, name: &str, reason: &str) -> Result<(), ScenarioError> {
-        self.push(name, &Err(reason.to_owned()))?;
-        if let Some(line) = self.lines.last_mut() {
-            line.is_readable = false;
-        }
-        Ok(())
+        self.push(name, &Err(reason.to_owned()), None)
     }
 
-    fn push(&mut self, name: &str, file: &Result<TestFile, String>) -> Result<(), ScenarioError> {
+    fn push(
+        &mut self,
+        name: &str,
+        file: &Result<TestFile, String>,
+        text: Option<&Arc<str>>,
+    ) -> Result<(), ScenarioError> {
         if self.files == FILES_MAX {
             let reason = format!("must be at most {FILES_MAX} files");
             return Err(ScenarioError::new("files", reason));
@@ -147,7 +148,7 @@ impl Table {
                 runs,
                 file: file.clone(),
                 outcomes: Vec::new(),
-                is_readable: true,
+                text: text.cloned(),
             });
         }
         Ok(())
@@ -206,14 +207,14 @@ impl Table {
 
 impl FileRuns {
     /// Returns a file that is to be run once.
-    pub(super) fn once(name: &str, file: TestFile, choice: Choice) -> Self {
+    pub(super) fn once(name: &str, file: TestFile) -> Self {
         Self {
             name: name.to_owned(),
-            choice,
+            choice: Choice::default(),
             file: Ok(file),
             outcomes: Vec::new(),
             runs: 1,
-            is_readable: true,
+            text: None,
         }
     }
 
@@ -221,16 +222,19 @@ impl FileRuns {
         self.outcomes.len() as u64 >= self.runs
     }
 
-    pub(super) fn begin(&self, first_seed: Option<u64>) -> Result<Run, ScenarioError> {
+    fn begin(&self, first_seed: Option<u64>) -> Result<Run, ScenarioError> {
         let file = self.file.as_ref().expect("no other is run");
         let seed = match first_seed {
             Some(first) => first + self.outcomes.len() as u64,
             None => file.seed.unwrap_or(1),
         };
-        // Keep the end of a long path, which is the most informative part.
+        Run::new(file.clone(), &self.choice.settings()?, seed, self.title())
+    }
+
+    /// Returns the title of the file's runs. It keeps the end of a long path, which is the most informative part.
+    fn title(&self) -> &str {
         let spare = self.name.len().saturating_sub(TITLE_BYTES_MAX);
-        let title = &self.name[self.name.ceil_char_boundary(spare)..];
-        Run::new(file.clone(), &self.choice.settings()?, seed, title)
+        &self.name[self.name.ceil_char_boundary(spare)..]
     }
 
     /// True if the file has been run, and every run so far passed.
@@ -248,11 +252,15 @@ impl FileRuns {
         }
     }
 
-    /// Begins to repeat the first run that failed, or else the first run, so that it can be watched. Returns
-    /// `None` if there was no run.
-    pub fn watch(&self) -> Option<Grading> {
-        let file = self.file.clone().ok()?;
-        Grading::new(&self.name, file, self.choice, Some(self.watch_seed()?)).ok()
+    /// Returns the scenario and seed of the first run that failed, or else of the first run, so that it can be
+    /// [graded](super::Grading) and watched. Returns `None` if there was no run.
+    pub fn watch(&self) -> Option<Scenario> {
+        let settings = self.choice.settings().ok()?;
+        let scenario = settings.graded_scenario(self.text.as_ref()?, self.title());
+        Some(Scenario {
+            seed: Some(self.watch_seed()?),
+            ..scenario.ok()?
+        })
     }
 
     fn watch_seed(&self) -> Option<u64> {
@@ -282,7 +290,7 @@ impl FileRuns {
         let done = self.outcomes.len() as u64;
         let passed = self.outcomes.iter().filter(|it| it.passed()).count();
         let passed = match standing {
-            Standing::Malformed if self.is_readable => "malformed".to_owned(),
+            Standing::Malformed if self.text.is_some() => "malformed".to_owned(),
             Standing::Malformed => "unreadable".to_owned(),
             Standing::NotRun => "not run".to_owned(),
             Standing::Passed if self.runs == 1 => "yes".to_owned(),

@@ -69,6 +69,7 @@ pub(super) fn mark_same_actions(
 fn unmarked(tasks: &[&[Intervention]]) -> Vec<Vec<Intervention>> {
     let plain = |action: &Intervention| Intervention {
         same_press: false,
+        by_test: false,
         ..action.clone()
     };
     tasks

@@ -46,6 +46,7 @@ impl Lesson {
 impl From<LessonFile> for Lesson {
     fn from(file: LessonFile) -> Self {
         let mut recording = file.recording;
+        recording.drop_test();
         let rules = recording.scenario.rules.iter().chain(file.rules.iter());
         recording.scenario.rules = rules.collect();
         Self {

@@ -55,11 +55,17 @@ fn line(left_at: Moment, interventions: &[Intervention], digests: &[u32]) -> Lin
             at_us: *at_us,
         };
     }
-    if interventions.iter().any(|it| it.same_press) {
-        let flags = interventions.iter().map(|it| u64::from(it.same_press));
-        line.same_press = Column(flags.collect());
-    }
+    line.same_press = flags(interventions, |it| it.same_press);
+    line.by_test = flags(interventions, |it| it.by_test);
     line
+}
+
+/// Returns a column with 1 for each intervention that has a flag, or an empty one if none has.
+fn flags(interventions: &[Intervention], has_flag: fn(&Intervention) -> bool) -> Column {
+    if !interventions.iter().any(has_flag) {
+        return Column::default();
+    }
+    Column(interventions.iter().map(has_flag).map(u64::from).collect())
 }
 
 /// Fills an empty recording with the branches read from a link, and sets its shown moment.
@@ -112,10 +118,12 @@ fn interventions(line: &Line) -> Result<Vec<Intervention>, WireError> {
         times_us: Column(times_us),
         actions,
         same_press: Column(same_press),
+        by_test: Column(by_test),
         ..
     } = line;
     let fits = |column: &[u64]| column.len() == actions.len();
-    if !(fits(events) && fits(times_us) && (same_press.is_empty() || fits(same_press))) {
+    let flags_fit = |column: &[u64]| column.is_empty() || fits(column);
+    if !(fits(events) && fits(times_us) && flags_fit(same_press) && flags_fit(by_test)) {
         return Err(WireError::Nonsense);
     }
     let mut last = *left_at;
@@ -129,6 +137,7 @@ fn interventions(line: &Line) -> Result<Vec<Intervention>, WireError> {
             at_us,
             action: action.clone(),
             same_press: same_press.get(interventions.len()) == Some(&1),
+            by_test: by_test.get(interventions.len()) == Some(&1),
         });
         last = Moment {
             events: sum(after_events, 1)?,

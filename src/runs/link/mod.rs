@@ -52,6 +52,7 @@ mod address;
 mod error;
 mod limits;
 mod lines;
+mod test_link;
 mod view;
 mod wire;
 
@@ -69,6 +70,7 @@ use serde::{Deserialize, Serialize};
 pub use self::address::{is_link, pack, pack_as, unpack, unpack_as};
 pub use self::error::LinkError;
 pub use self::limits::WHOLE_MAX;
+pub use self::test_link::{LinkedMoment, TestLink};
 pub use self::view::{SharedSubject, SharedView, Span};
 use self::wire::bytes::{ITEMS_MAX, Reader, Reading};
 use self::wire::origin::{Origin, Shipped};
@@ -94,7 +96,7 @@ pub struct Shared {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Address {
-    /// The fragment of the address, without the `#`; absent if not even the scenario fits into one.
+    /// The fragment of the address, without the `#`; absent if there is no link.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fragment: Option<String>,
     /// True if nothing is left out.
@@ -114,7 +116,7 @@ pub enum LeftOut {
     OtherBranches,
     /// All interventions are omitted, so the scenario starts afresh.
     Interventions,
-    /// Not even the scenario fits, so there is no link.
+    /// There is no link, because not even the scenario fits, or a graded run does not fit with its actions.
     Everything,
 }
 
@@ -150,6 +152,10 @@ impl Shared {
             LeftOut::OtherBranches,
             LeftOut::Interventions,
         ] {
+            // Without its actions, a graded run would open as an idle cluster.
+            if left_out == LeftOut::Interventions && self.recording.scenario.test.is_some() {
+                break;
+            }
             shared.leave_out(left_out);
             if let Some(fragment) = shared.fragment() {
                 return Ok(Address {

@@ -12,6 +12,7 @@ mod choice;
 mod clients;
 mod decimal;
 mod file;
+mod graded;
 mod plan;
 mod settings;
 mod shipped;

@@ -26,6 +26,9 @@ pub struct Intervention {
     /// “Crash and restart”. The replay ignores this.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub same_press: bool,
+    /// True if the scenario's [test](Scenario::test) has made the action. The replay ignores this.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_test: bool,
 }
 
 /// Runs the world until `until_events` events have happened, replaying the interventions on the way.
@@ -56,6 +59,7 @@ impl Intervention {
             at_us: world.action_us(),
             action,
             same_press: false,
+            by_test: false,
         }
     }
 

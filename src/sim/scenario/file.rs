@@ -53,6 +53,7 @@ scenario_file! {
     replicas: u16,
     spares: u16,
     by_hand: bool,
+    test: Option<String>,
     timing: Timing,
     clocks: Vec<Clock>,
     network: LinkQuality,

@@ -77,13 +77,13 @@ impl CourseTable {
         self.table.rows().iter().map(give).collect()
     }
 
-    /// Begins to repeat a row's first failed run, or else its first run. Returns `undefined` if the file was
-    /// not run.
-    pub fn watch(&self, row: f64) -> Result<Option<CourseRun>, JsValue> {
+    /// Returns the scenario of a row's first failed run, or else of its first run. Returns `undefined` if the file
+    /// was not run.
+    pub fn watch(&self, row: f64) -> Result<Option<Ts<Scenario>>, JsValue> {
         let row = usize::from(small(row, "row")?);
         let line = self.table.lines().get(row);
         let line = line.ok_or_else(|| argument("row", &format!("there is no row {row}")))?;
-        Ok(line.watch().map(|grading| CourseRun { grading }))
+        line.watch().as_ref().map(give).transpose()
     }
 
     /// The table as comma-separated values.
@@ -105,20 +105,21 @@ pub struct CourseRun {
 
 #[wasm_bindgen]
 impl CourseRun {
-    /// Begins a run with the default settings. The seed defaults to the file's own, or else to 1.
+    /// Begins to run a scenario's test. The seed defaults to the scenario's, or else to 1.
     #[wasm_bindgen(constructor)]
     pub fn new(
-        #[wasm_bindgen(unchecked_param_type = "string")] name: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string | Scenario")] scenario: &JsValue,
         seed: Option<f64>,
     ) -> Result<Self, JsValue> {
-        let name = string(name, "name", NAME_BYTES_MAX)?;
-        let text = string(text, "text", TestFile::JSON_BYTES_MAX)?;
+        let scenario = take(scenario, "scenario", Scenario::JSON_BYTES_MAX)?;
         let seed = seed.map(|seed| whole(seed, "seed")).transpose()?;
-        let grading = TestFile::from_json(&text)
-            .and_then(|file| Grading::new(&name, file, Choice::default(), seed))
-            .map_err(argument_error)?;
+        let grading = Grading::new(scenario, seed).map_err(argument_error)?;
         Ok(Self { grading })
+    }
+
+    /// The part of the test that has been run, from 0 to 100.
+    pub fn percent(&self) -> u32 {
+        u32::try_from(self.grading.percent()).unwrap_or(100)
     }
 
     /// Runs at most this many events. Returns the graded run once it is over.

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raftarium_course::{GradedRun, Grading, MessageType};
-use raftarium_runs::test_file::{Choice, TestFile, shipped};
+use raftarium_runs::test_file::{Settings, shipped};
 use raftarium_sim::Timeline;
 use raftarium_sim::notice::{AttemptEnd, TraceEvent};
 use serde_json::Value;
 
 fn graded(name: &str, json: &str) -> GradedRun {
-    let file = TestFile::from_json(json).expect("it is valid");
-    let grading = Grading::new(name, file, Choice::default(), None);
+    let scenario = Settings::default().graded_scenario(json, name);
+    let grading = Grading::new(scenario.expect("it is valid"), None);
     grading.expect("the settings are valid").finish()
 }
 

@@ -9,6 +9,7 @@
 
 mod graded;
 mod lenient;
+mod travel;
 mod wrong_gets;
 
 use std::path::{Path, PathBuf};

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use raftarium_course::{GradedRun, Grading, Standing};
-use raftarium_runs::test_file::{Choice, TestFile, shipped};
+use raftarium_runs::test_file::{Settings, shipped};
 use serde_json::{Value, json};
 
 use super::course;
@@ -45,8 +45,8 @@ fn count_wrong_gets(graded: &GradedRun) -> usize {
 /// Grades a built-in test as the page does, and compares its verdict with the count. Returns the count.
 fn check(name: &str, seed: u64) -> usize {
     let (_, json) = shipped().iter().find(|it| it.0 == name).expect("it ships");
-    let file = TestFile::from_json(json).expect("it is valid");
-    let grading = Grading::new(name, file, Choice::default(), Some(seed));
+    let scenario = Settings::default().graded_scenario(json, name);
+    let grading = Grading::new(scenario.expect("it is valid"), Some(seed));
     let graded = grading.expect("the settings are valid").finish();
     let wrong = count_wrong_gets(&graded);
     let row = graded.row;

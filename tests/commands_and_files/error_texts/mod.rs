@@ -299,6 +299,7 @@ fn what_is_refused_is_refused_in_plain_words() {
                 at_us: 1,
                 action: action.clone(),
                 same_press: false,
+                by_test: false,
             };
             let recording = Recording::new(scenario, 1, vec![intervention]);
             if let Err(error) = recording.replay(9) {

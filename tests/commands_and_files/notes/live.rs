@@ -159,8 +159,9 @@ fn each_invalid_attribute_gets_one_finding_with_its_own_advice() {
         ("data-poster=0,332", "data-poster=\"0,332\" is not valid"),
         ("poster=332ms data-poster=0.332", " poster=\"332ms\""),
         ("parts='ring log'", "logs"),
-        ("scenario=crash-leader", "the part `score`"),
-        ("scenario=crash-ledaer parts=score", "no scenario"),
+        ("scenario=crash-ledaer", "`crash-leader`"),
+        ("link='#course.crash-ledaer.7'", "no built-in test"),
+        ("link='#course.crash-leader.x'", "can't be opened"),
         ("seed=-1", "integer"),
         ("paused=false", "remove"),
         ("lang=cn", "zh-Hans"),
@@ -181,7 +182,7 @@ fn each_invalid_attribute_gets_one_finding_with_its_own_advice() {
     }
     let valid = r#"<raft-cluster level=Steps controls speed=.5 seed={seed} parts="ring, logs" paused="" lang=zh-CN
 poster="0.332 s" data-poster=1472 scenario='{"story": "R1&#39;s log"}'></raft-cluster>
-<raft-cluster scenario="crash-leader" parts="ring logs score narration"></raft-cluster>
+<raft-cluster scenario="crash-leader"></raft-cluster><raft-cluster link="https://example.edu/#course.crash-leader.7.30-400"></raft-cluster>
 
 ```html
 <raft-cluster scenario='{"story": "R1's log"}'>

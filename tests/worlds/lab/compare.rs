@@ -207,6 +207,7 @@ fn what_was_done_to_the_leader_by_hand_is_done_to_the_leader_of_each_seed() {
             at_us,
             action,
             same_press: false,
+            by_test: false,
         }
     });
     let recording = Recording::new(Scenario::default(), 7, done.to_vec());

@@ -238,7 +238,8 @@ export const COMMANDS = {
   },
   undo: {
     ...named("undo"),
-    enabled: ({ run }) => Boolean(run?.interventionsUntil(Infinity).length),
+    enabled: ({ run }) =>
+      run?.interventionsUntil(Infinity).some(({ by_test }) => !by_test) ?? false,
     run: (controller) => controller.undo(),
   },
   inspectCluster: {

@@ -264,6 +264,10 @@ export class Controller extends Store {
     const chooser = by && (this.state.fillsWindow ? "person" : by);
     if (isOpen) {
       this.#showOpened(source);
+      const remark = this.state.opening?.remark?.();
+      if (remark) {
+        this.status.show(remark);
+      }
     } else if (chooser === "person" && file !== undefined) {
       closeAtNextAction(this);
     }
@@ -294,8 +298,9 @@ export class Controller extends Store {
    */
   #showOpened(source: WorldSource): void {
     const actions = this.run?.openedActions ?? [];
+    const hasActed = actions.some(({ by_test }) => !by_test);
     const isShared =
-      this.state.fillsWindow && actions.length > 0 && typeof source === "string" && isLink(source);
+      this.state.fillsWindow && hasActed && typeof source === "string" && isLink(source);
     this.set({
       hasUnseenStart: actions.length > 0 && !this.time.isAtStart,
       sharedRun: isShared ? { link: source, actions } : undefined,

@@ -2,8 +2,8 @@
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, openAsVisitor, test, view } from "../cluster.js";
-import { host, rehost } from "../element/host-page.js";
-import { use } from "../menus.mjs";
+import { host, printed, rehost } from "../element/host-page.js";
+import { showTab, use } from "../menus.mjs";
 import { pinned, ROWS, SHORT } from "./pinned.js";
 import { expectFigures, press, strip } from "./strip.js";
 
@@ -28,11 +28,10 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
     await expect(strip(cluster).getByRole("status")).toContainText("seed 4: the run passes");
     await expectEnd();
 
-    // The part is read when a run starts.
+    // Without the part, the next run of the file is a scenario.
     await call(cluster, (element) => element.setAttribute("parts", "ring"));
-    await expect(strip(cluster)).toBeVisible();
-    await use(cluster, "Start again");
     await expect(strip(cluster)).toHaveCount(0);
+    await use(cluster, "Start again");
     expect(await call(cluster, ({ run }) => run?.scenario.actions.length)).toBe(SHORT.requests);
   });
 
@@ -93,7 +92,9 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
     await expect(cluster.getByRole("alert")).toContainText("seed");
   });
 
-  await test.step("a built-in test without the part, and a malformed file, each get their own error", async () => {
+  await test.step("a built-in test needs no part, and a malformed file gets its error", async () => {
+    await rehost(page, '<raft-cluster scenario="crash-leader" level="play" paused></raft-cluster>');
+    await expect(strip(cluster).getByRole("status")).toContainText("crash-leader, seed 1");
     await rehost(page, '<raft-cluster parts="ring" paused></raft-cluster>');
     const errorAt = (parts: string, scenario: string) =>
       cluster.evaluate(
@@ -104,9 +105,25 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
           }),
         { parts, scenario },
       );
-    expect(await errorAt("ring", "crash-leader")).toContain("“score”");
     expect(await errorAt("ring score", pinned("malformed.json"))).toContain("lifetime: must be");
     await expect(strip(cluster)).toHaveCount(0);
+  });
+
+  await test.step("paper has the picture and the score of one moment, also of a figure that was never in view", async () => {
+    const far = '<div style="height: 5000px"></div>';
+    await rehost(page, [1, 2].map(() => tag('scenario="crash-leader" paused')).join(far));
+    await expect(strip(page.locator("raft-cluster").last()).getByRole("status")).toBeAttached();
+    const [messages] = ROWS.find(({ name }) => name === "crash-leader")?.figures ?? [];
+    const verdict = new RegExp(`the run passes the test.messages: ${messages} `);
+    const texts = async () => (await printed(page)).map((text) => text.replaceAll(",", ""));
+    expect(await texts()).toEqual([1, 2].map(() => expect.stringMatching(verdict)));
+
+    await goTo(cluster, 6_000_000);
+    const sofar = (await view(cluster)).counters.replica_messages;
+    expect((await texts())[0]).toMatch(new RegExp(`the totals so far.*messages: ${sofar}\\D`));
+    await page.emulateMedia({ media: "print" });
+    await expect(strip(cluster)).toBeHidden();
+    await page.emulateMedia({ media: null });
   });
 
   await test.step("`open` reports a test once, after its grading", async () => {
@@ -122,27 +139,62 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
   });
 });
 
-test("the site opens a built-in test by its link, and keeps that link until the reader acts", async ({
+test("the site keeps a graded run through its link, a reload, Back and another section", async ({
   page,
 }) => {
   const cluster = await openAsVisitor(page, "#course.crash-leaders");
+  const status = strip(cluster).getByRole("status");
+  const expectAt = async (title: string, us: number) => {
+    await expect(status).toContainText(title);
+    await expect.poll(async () => (await view(cluster)).now_us).toBe(us);
+  };
   await press(cluster, "Go to the end");
   await expectFigures(cluster, ROWS.find(({ name }) => name === "crash-leaders")?.figures);
-  await expect(page).toHaveURL(/#course\.crash-leaders$/);
+  await expect(page).toHaveURL(/#course\.crash-leaders\.1\.\d+-37000000\./);
 
-  await page.evaluate(() => location.assign("#course.simple-reads"));
-  await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
-  await page.goBack();
-  await expect(strip(cluster).getByRole("status")).toContainText("crash-leaders");
-  await page.goForward();
-  await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
-  await page.getByRole("link", { name: "Learn" }).click();
-  await expect(strip(cluster)).toHaveCount(0);
-  await page.getByRole("link", { name: "Laboratory" }).first().click();
-  await expect(strip(cluster).getByRole("status")).toContainText("simple-reads");
-  await goTo(cluster, 6_000_000);
-  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
-  await expect(page).not.toHaveURL(/#course/);
+  await test.step("Back and another section return to the moment", async () => {
+    await page.evaluate(() => location.assign("#course.simple-reads.7"));
+    await expect(status).toContainText("simple-reads, seed 7");
+    await goTo(cluster, 6_000_000);
+    await expect(page).toHaveURL(/-6000000\./);
+    await page.goBack();
+    await expectAt("crash-leaders, seed 1: the run passes", 37_000_000);
+    await page.goForward();
+    await expectAt("simple-reads, seed 7", 6_000_000);
+    await page.getByRole("link", { name: "Learn" }).click();
+    await expect(strip(cluster)).toHaveCount(0);
+    await page.getByRole("link", { name: "Laboratory" }).first().click();
+    await expectAt("simple-reads, seed 7", 6_000_000);
+  });
+
+  await test.step("a reload keeps a redirect with its JSON", async () => {
+    await goTo(cluster, 0);
+    await press(cluster, "Next redirect");
+    await showTab(cluster, "Events");
+    const { now_us } = await view(cluster);
+    const fragment = await call(cluster, (element) => element.link);
+    await expect.poll(() => new URL(page.url()).hash).toBe(fragment);
+    await page.reload();
+    await expectAt("simple-reads, seed 7", now_us);
+    await cluster.getByText("JSON: redirect").click();
+    await expect(cluster.locator("details[open] code")).toContainText('"redirect"');
+  });
+
+  await test.step("a changed run that fits into no link offers its file, and survives a reload", async () => {
+    await page.evaluate(() => location.assign("#course.crash-leader"));
+    await expect(status).toContainText("crash-leader, seed 1");
+    await goTo(cluster, 36_000_000);
+    await call(cluster, (element) => element.apply({ heal_all: {} }));
+    await expect(page).toHaveURL(/#laboratory$/);
+    const download = page.waitForEvent("download");
+    await cluster.getByRole("button", { name: "Save the file" }).click();
+    expect((await download).suggestedFilename()).toBe("raftarium-seed-1.json");
+    page.once("dialog", (dialog) => void dialog.accept());
+    await page.reload();
+    await expectAt("no longer the graded run", 36_000_000);
+    await press(cluster, "Back to the graded run");
+    await expect(page).toHaveURL(/#course\.crash-leader\./);
+  });
 
   await page.evaluate(() => location.assign("#course.crash-ledaer"));
   await expect(cluster.getByRole("alert")).toContainText("no built-in test");

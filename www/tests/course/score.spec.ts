@@ -18,7 +18,7 @@ class Scored extends Laboratory {
   static async start(source: string, seed?: number): Promise<Scored> {
     const scored = new Scored();
     const { controller } = scored;
-    controller.host.resolve = testResolver(controller, () => true);
+    controller.host.resolve = testResolver(controller, () => "named");
     controller.pause();
     controller.source = source;
     controller.seed = seed;

@@ -236,7 +236,9 @@ test("a run that is too long or too large is refused, and the run and the draft 
     [JSON.stringify(manyActions), words.too_large],
     [JSON.stringify({ story: hashes.join(" ") }), words.too_large],
   ] as const) {
-    expect.soft(revise(author.controller, text).message).toContain(cause);
+    expect
+      .soft(revise(author.controller, text))
+      .toMatchObject({ message: expect.stringContaining(cause) });
   }
   expect(author.controller.run === run).toBe(true);
   expect(textsIn(author.draft)[0]).toBe("Mine.");
@@ -256,7 +258,9 @@ test("“Undo” of a trial brings a pasted figure back, and no other run", () =
   author.actAt(3_000_000, put("2"));
   const recording = author.simulation.recording();
   const steps = stepsIn(author.draft);
-  expect(revise(controller, JSON.stringify({ title: "Mine", recording, steps })).isOpen).toBe(true);
+  expect(revise(controller, JSON.stringify({ title: "Mine", recording, steps }))).toMatchObject({
+    isOpen: true,
+  });
 
   // The first trial comes after all actions, and so starts no branch.
   for (const us of [4_000_000, 1_500_000, 500_000, 2_000_000]) {

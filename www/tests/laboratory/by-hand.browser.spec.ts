@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, laidOut, openAsVisitor, test, view } from "../cluster.js";
+import { host, rehost } from "../element/host-page.js";
 import { boxOf } from "../looks.js";
 import { openHelp } from "../menus.mjs";
 import { EVERY_CASE } from "../wide.js";
@@ -169,4 +170,28 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
       await expect(buttonOf(cluster, "t1")).toHaveCount(count);
     }
   });
+});
+
+test("an embedded run by hand has its moves, in the guide after its last caption", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await host(
+    page,
+    '<raft-cluster scenario="by-hand" level="steps"></raft-cluster>',
+  );
+  await buttonOf(cluster, "t1").click();
+  await expect(buttonOf(cluster, "1>2")).toBeVisible();
+
+  const recording = await call(cluster, (element) => element.link);
+  const lesson = { title: "Mine", recording, steps: [{ say: "R1 times out.", at_us: 10_000 }] };
+  await rehost(page, `<raft-cluster scenario='${JSON.stringify(lesson)}'></raft-cluster>`);
+  await expect(cluster.getByText("R1 times out.").first()).toBeVisible();
+  await expect(cluster.locator("raft-guide-network")).toHaveCount(0);
+  await call(cluster, ({ controller: { guide } }) => {
+    guide.show(0);
+    guide.next();
+  });
+  await buttonOf(cluster, "1>2").click();
+  await buttonOf(cluster, "2>1").click();
+  await expectMoves(cluster, 3);
 });

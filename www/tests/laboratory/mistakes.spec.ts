@@ -3,7 +3,6 @@
 import refused from "../../../src/sim/text/en/refused.json" with { type: "json" };
 import failures from "../../../src/text/en/failures.json" with { type: "json" };
 import settings from "../../../src/text/en/settings.json" with { type: "json" };
-import type { Scenario } from "../../pkg/raftarium.js";
 import { shownError } from "../../src/base/text/failures.js";
 import { sentence } from "../../src/base/text/names.js";
 import { say } from "../../src/base/text/say.js";
@@ -50,7 +49,7 @@ test("each built-in scenario starts with fewer replicas, or says that it needs m
   for (const { name } of controller.state.shipped) {
     for (const replicas of [1, 2]) {
       lab.open(name);
-      const scenario = withShownSettings(controller.run?.scenario as Scenario, lab.view);
+      const scenario = withShownSettings(controller.session.world(), lab.view);
       said.add(restart(controller, { ...scenario, replicas, spares: 0 })?.());
     }
   }

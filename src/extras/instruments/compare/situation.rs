@@ -227,6 +227,7 @@ impl Script {
         cues.retain(|cue| is_kept(&cue.timed));
         // Remove the narration, because its text is true only for the original seed.
         scenario.story = Story::default();
+        scenario.test = None;
         if scenario.workload.operations_per_second == 0 {
             scenario.workload.operations_per_second = CLIENTS.operations_per_second;
             scenario.workload.clients = scenario.workload.clients.max(CLIENTS.clients);
@@ -289,6 +290,7 @@ impl Script {
                 at_us: world.now_us(),
                 action: cast.translate(cue.timed.action.clone(), cue.leader, &world),
                 same_press: false,
+                by_test: false,
             };
             match done.repeat(&mut world) {
                 Ok(()) => recording.interventions.push(done),

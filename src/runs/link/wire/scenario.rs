@@ -35,7 +35,8 @@ record!(Scenario, "a field of the scenario" {
     20: stopped_by,
     21: candidates_catch_up,
     22: client_links,
-    23: by_hand;
+    23: by_hand,
+    24: test;
     rules
 });
 

@@ -136,6 +136,8 @@ pub(in crate::link) struct Line {
     /// For each intervention, 1 if it comes from the same press as the previous one, and otherwise 0. Empty
     /// if none does.
     pub(in crate::link) same_press: Column,
+    /// The same for the interventions that the scenario's test has made.
+    pub(in crate::link) by_test: Column,
 }
 
 record!(Line, "a part of a branch" {
@@ -148,6 +150,7 @@ record!(Line, "a part of a branch" {
     7: actions,
     8: digests,
     9: same_press,
+    10: by_test,
 });
 
 record!(Moment, "a part of a moment" { 1: events, 2: at_us });

@@ -132,6 +132,7 @@ fn an_impossible_recording_is_abandoned_where_it_fails() {
         after_events,
         at_us,
         same_press: false,
+        by_test: false,
         action: Action::Restart {
             replica: ReplicaId(1).into(),
         },

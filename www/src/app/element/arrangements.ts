@@ -4,6 +4,7 @@ import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
 import menus from "../../../../src/text/en/menus.json" with { type: "json" };
 import panelWords from "../../../../src/text/en/panels.json" with { type: "json" };
+import statusWords from "../../../../src/text/en/status.json" with { type: "json" };
 import { currentLanguage } from "../../base/text/language.js";
 import { banner } from "../../cluster/controls/banner.js";
 import { statusLine } from "../../cluster/controls/status-line.js";
@@ -160,7 +161,7 @@ function isOnStage(stageMode: StageMode): boolean {
 function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
   const { stageMode } = controller.state;
   return html`<div class="stage" ?data-comparing=${full && stageMode === "comparison"}>
-      ${controller.state.opening?.graded ? html`<raft-score part="score" .controller=${controller}></raft-score>` : nothing}
+      ${parts.has("score") && controller.state.opening?.graded ? html`<raft-score part="score" .controller=${controller}></raft-score>` : nothing}
       <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
       ${
         hasStage(parts)
@@ -202,6 +203,7 @@ function lineRow(
   const { failure, givenUp, spoken, sharedRun, hasUnseenStart } = controller.state;
   // A narrow line soon needs its room again, and the menu beside it has this command too.
   const offersStart = sharedRun && (width === "window" || hasUnseenStart);
+  const offersFile = controller.state.statusLine?.kind === "no_link";
   const search = tabbed ? controller.instruments?.search : undefined;
   // On our own site, the reader has just chosen the scenario.
   const namesSubject =
@@ -210,7 +212,8 @@ function lineRow(
     ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
     ${statusLine(controller.state, controls !== "none", namesSubject)} ${headline}
     <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
-    ${offersStart ? commandButton(COMMANDS.watchFromStart, controller, { kind: "plain watch" }) : nothing}
+    ${offersFile ? html`<button class="plain watch" @click=${() => controller.sharing.save()}>${statusWords.save_the_file}</button>` : nothing}
+    ${offersStart && !offersFile ? commandButton(COMMANDS.watchFromStart, controller, { kind: "plain watch" }) : nothing}
     <p class="unseen voice" aria-live="polite">${spoken}</p>
   </div>`;
 }

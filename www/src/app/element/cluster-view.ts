@@ -2,6 +2,7 @@
 
 import { html, nothing, type PropertyValues, type ReactiveController } from "lit";
 import { loadLanguage } from "../../base/languages/languages.js";
+import { CORE } from "../../base/wasm/load.js";
 import { banner } from "../../cluster/controls/banner.js";
 import { acceptDrops } from "../../cluster/controls/scenario-file.js";
 import { RaftStage } from "../../cluster/stage/raft-stage.js";
@@ -10,7 +11,7 @@ import { defineParts, type Elements } from "../../cluster/ui/define.js";
 import { keepFocusIn } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
-import { testResolver } from "../../features/course/resolver.js";
+import { type ScorePart, testResolver, testRunIn } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/controller.js";
 import type { Resolver } from "../../model/run/resolver.js";
@@ -25,7 +26,7 @@ import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { fitsLine, passOnPosterRoom } from "./line-room.js";
 import { Mistakes } from "./mistakes.js";
-import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
+import { controlsIn, layoutIn, namedParts, namesPanel, partsIn } from "./options.js";
 import { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
 import { platformOf } from "./platform.js";
@@ -86,6 +87,8 @@ export class ClusterView implements ReactiveController {
   #dropZone: HTMLElement | null = null;
   /** The lesson that the reader has left for the laboratory. */
   #explored: State["source"] | undefined;
+  /** The source in which `#gradeEarly` has last looked for a test. */
+  #searched: State["source"] | undefined;
 
   constructor(host: RaftCluster) {
     defineParts(PARTS);
@@ -102,7 +105,7 @@ export class ClusterView implements ReactiveController {
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
     this.given = new GivenSource(host, controller, this.#downloads);
-    this.#resolveTest = testResolver(controller, () => partsIn(host.parts, "all").has("score"));
+    this.#resolveTest = testResolver(controller, () => this.#scorePart);
     this.mistakes = new Mistakes(host);
     this.figure = new StillPicture(host, controller, this.given, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
@@ -182,6 +185,26 @@ export class ClusterView implements ReactiveController {
       this.#dropZone = frame;
       acceptDrops(frame, this.controller);
     }
+    this.#gradeEarly();
+  }
+
+  /** Printing cannot wait for a grading, so a figure with a test starts before it comes into view. */
+  #gradeEarly(): void {
+    const { run, source, session } = this.controller;
+    if (run || source === this.#searched || !session.attached) {
+      return;
+    }
+    this.#searched = source;
+    CORE.load()
+      .then(() => testRunIn(source, undefined, this.#scorePart) && session.wake())
+      // Any failure is reported when the element comes into view.
+      .catch(() => undefined);
+  }
+
+  /** Our own site chooses its parts by the section, and the next section may have the score. */
+  get #scorePart(): ScorePart {
+    const named = this.controller.state.fillsWindow ? [] : namedParts(this.#host.parts);
+    return named.length === 0 ? "implied" : named.includes("score") ? "named" : "absent";
   }
 
   render() {

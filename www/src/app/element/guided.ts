@@ -47,7 +47,9 @@ export function guided(
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide && isFigure(guide);
-  const hasMoves = Boolean(run?.scenario.by_hand && guide && !isBrief);
+  // A figure's reader gets the moves after its last caption, or after a move of their own.
+  const isReadersTurn = guide && (!isBrief || guide.phase === "over" || guide.phase === "left");
+  const hasMoves = Boolean(run?.scenario.by_hand && isReadersTurn);
   return html`<div class="cluster guided ${controller.state.fillsWindow ? "in-window" : ""}" ?data-brief=${isBrief} ?data-moves=${hasMoves} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage

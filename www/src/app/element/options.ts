@@ -34,6 +34,8 @@ export const LABORATORY: readonly PartName[] = [
 ];
 /** The parts that are drawn on the canvas. */
 const STAGE: readonly PartName[] = ["ring", "logs", "stores"];
+/** The parts that appear only with their kind of run, which needs them at every level. */
+const OF_RUN: readonly PartName[] = ["network", "score"];
 
 /** Parses the level of controls. Any unknown value means `all`. */
 export function controlsIn(text: string | null | undefined): Controls {
@@ -43,15 +45,19 @@ export function controlsIn(text: string | null | undefined): Controls {
 /**
  * Parses a list of part names, separated by spaces or commas. Ignores unknown names, which a later
  * version may know. If no name is known, returns the full laboratory for the level `all`, and only
- * the stage for other levels.
+ * the stage for other levels, each with the parts that a run may bring.
  */
 export function partsIn(text: string | null | undefined, controls: Controls): Set<PartName> {
+  const named = namedParts(text);
+  return new Set(
+    named.length > 0 ? named : [...(controls === "all" ? LABORATORY : STAGE), ...OF_RUN],
+  );
+}
+
+/** Returns the parts that the host has written into `parts`. */
+export function namedParts(text: string | null | undefined): PartName[] {
   const names = (text ?? "").toLowerCase().split(/[\s,]+/);
-  const known = PARTS.filter((part) => names.includes(part));
-  if (known.length > 0) {
-    return new Set(known);
-  }
-  return new Set(controls === "all" ? LABORATORY : STAGE);
+  return PARTS.filter((part) => names.includes(part));
 }
 
 /** True if the host has written a part of the side panel into `parts`, and so wants to show it. */

@@ -54,6 +54,8 @@ export const printLayout = css`
     }
     /* The current caption would contradict the tag's picture, or repeat its text. A task is still printed. */
     .instead:is(.picture, .text) ~ [data-brief] raft-guide,
+    /* The printout has the score of its own moment. */
+    .printout:not(:empty) ~ .cluster raft-score,
     /* The texts of a cluster that is not in memory, or that prints a later moment, would contradict its picture. */
     :is([data-asleep], .instead.outcome) ~ .cluster :is(.sides, raft-guide) {
       display: none;

@@ -5,6 +5,7 @@ import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
 import { isSimulationError } from "../../base/wasm/errors.js";
 import { CORE, enterCore, isLink, openLink, plain, shippedTitles } from "../../base/wasm/load.js";
+import { shownGraded } from "../../cluster/controls/graded.js";
 import { COLUMN_WIDTH, layoutOf, stillOfPoster, stillOfRun } from "../../cluster/stage/picture.js";
 import { Printout } from "../../cluster/ui/printout.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
@@ -178,10 +179,11 @@ export class StillPicture implements ReactiveController, Observer {
     const describe = stage?.director?.still(stage.drawing?.look);
     const parts = (describe && stage?.shown) || this.#partsIn(state.stageMode);
     const format = { parts, describe, ...this.#paper() };
-    const picture = stillOfRun(this.#controller.shown.run ?? run, state, format);
+    const pictured = this.#controller.shown.run ?? run;
+    const picture = stillOfRun(pictured, state, format);
     // Before a run has begun, its picture shows only empty logs.
     const caption = run.now.at_us === 0 ? captionOf(run, describe !== undefined) : undefined;
-    return this.#page(picture, caption);
+    return this.#page(picture, caption, this.#scoreOf(run, pictured));
   }
 
   /** Plays a copy to the poster's moment or else to the end of the run's plot, unless that could answer a task. */
@@ -203,7 +205,8 @@ export class StillPicture implements ReactiveController, Observer {
     const posterUs = this.#posterUs;
     const poster =
       posterUs === undefined ? undefined : this.#controller.poster.copyOf(run, posterUs);
-    const copy = poster ?? copyAtEnd(run, Boolean(lesson));
+    const testEnd = shownGraded({ ...state, branches: run.call("branches") })?.end;
+    const copy = poster ?? (testEnd ? copyAt(run, testEnd.at_us) : copyAtEnd(run, Boolean(lesson)));
     if (!copy) {
       return undefined;
     }
@@ -214,24 +217,30 @@ export class StillPicture implements ReactiveController, Observer {
       const options = { parts, title: lesson ? lesson.title : undefined, ...this.#paper() };
       if (poster && !isGuided) {
         const { picture, caption } = stillOfPoster(copy, asOpened(state, run), options);
-        return this.#page(picture, caption ?? captionOf(run, false));
+        return this.#page(picture, caption ?? captionOf(run, false), this.#scoreOf(run, copy));
       }
       const story = lesson ? steps : isGuided ? run.scenario.story : "";
       const text =
         typeof story === "string" ? story : story.map(({ say = "" }) => translated(say)).join(" ");
       const caption = text || captionOf(run, isGuided);
-      return this.#page(stillOfRun(copy, state, options), caption);
+      return this.#page(stillOfRun(copy, state, options), caption, this.#scoreOf(run, copy));
     } finally {
       copy.free("The picture has been printed.");
     }
   }
 
-  /** Puts the caption below the picture, unless the tag has its own text. */
-  #page(picture: Still, caption: string | undefined): Node {
+  /** Returns the score of the pictured moment, if the element shows one. */
+  #scoreOf(run: RunningWorld, pictured: RunningWorld): string[] {
+    return this.#host.renderRoot.querySelector("raft-score")?.printed(run, pictured.now) ?? [];
+  }
+
+  /** Puts the score below the picture, or else the caption, unless the tag has its own text. */
+  #page(picture: Still, caption: string | undefined, score: readonly string[]): Node {
     const page = new DocumentFragment();
     page.append(asSvgElement(picture));
-    if (caption !== undefined && !this.#hasText) {
-      page.append(Object.assign(document.createElement("p"), { textContent: caption }));
+    const needsCaption = caption !== undefined && !this.#hasText && score.length === 0;
+    for (const textContent of needsCaption ? [caption] : score) {
+      page.append(Object.assign(document.createElement("p"), { textContent }));
     }
     return page;
   }

@@ -214,7 +214,7 @@ async function follow(): Promise<void> {
   let next = shown;
   if (STORY_LINK.test(hash)) {
     next = await figureInLink(hash);
-  } else if (/^#(?:run|exercise|learn)\./i.test(hash)) {
+  } else if (/^#(?:run|course|exercise|learn)\./i.test(hash)) {
     cluster.setAttribute("link", hash);
     next = figureInQuery() ?? cluster;
   }

@@ -6,8 +6,6 @@
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { forHistory } from "../../base/loading/address.js";
-import { shownGraded } from "../../cluster/controls/graded.js";
-import { linkedTestName } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import type { State } from "../../model/state/state.js";
 import { actionsIn } from "../../model/state/time-state.js";
@@ -29,6 +27,8 @@ const DONE_MS = 400;
  * no action on it.
  */
 const PLAYING_MS = 1500;
+/** An entry of the history keeps a run that fits into no link, if it has at most this many actions. */
+const KEPT_ACTIONS_MAX = 30_000;
 /** The fields of the state whose change triggers an update of the address. */
 const KEPT = [
   "branches",
@@ -67,6 +67,8 @@ export class AddressBar {
   #mode: "writing" | "opening" | "faulty" = "writing";
   /** True while the address names a lesson that is not loaded. The cluster shown meanwhile must not replace it. */
   #awaitsLesson = false;
+  /** The source that is being graded for the current entry of the history. Its run needs no further entry. */
+  #awaitedSource: WorldSource | undefined;
   /** The exercise whose run the laboratory has opened from the address, and the source of that run. */
   #recalled: { exercise: WorldSource | undefined; source: WorldSource } | undefined;
 
@@ -89,16 +91,17 @@ export class AddressBar {
     });
     window.addEventListener("beforeunload", (event) => {
       this.#write();
-      // A reload would lose the part of the run that does not fit into the address.
+      // Closing the tab would lose the part of the run that does not fit into the address.
       if (!this.#whole) {
         event.preventDefault();
       }
     });
 
     dropPunctuation();
-    if (isLinkText(location.hash)) {
+    const source = addressedSource();
+    if (source) {
       this.#written = location.hash;
-      cluster.scenario = location.hash;
+      cluster.scenario = source;
       // The controller notes the link just after this event.
       const recall = () => queueMicrotask(() => this.#recallOrigin());
       cluster.addEventListener("raft-ready", recall, { once: true });
@@ -154,6 +157,7 @@ export class AddressBar {
   async #restore(section: Section): Promise<void> {
     this.#mode = "opening";
     await this.#places.restore(section);
+    this.#awaitSource();
     this.#mode = "writing";
     this.#writeAfter(0);
   }
@@ -168,6 +172,7 @@ export class AddressBar {
     const leavesLesson = section === "laboratory" && sectionOf(location) === "learn";
     if (isAway() || (leavesLesson && !GUIDE.value)) {
       this.#put(`#${section}`, "pushState");
+      this.#awaitSource();
       this.#writeAfter(0);
     } else if (section !== document.body.dataset.section && this.#next === "replaceState") {
       // The section that is left keeps its entry, so that Back returns to the reader's work.
@@ -178,11 +183,15 @@ export class AddressBar {
     this.#places.show(section);
   }
 
+  #awaitSource(): void {
+    const { wanted, source } = this.#cluster.controller;
+    this.#awaitedSource = wanted.isResolving ? source : undefined;
+  }
+
   leaving(): void {
-    // The test of an address opens only after its grading.
-    const { source } = this.#cluster.controller;
-    const isAddressedTest = source === location.hash && linkedTestName(source) !== undefined;
-    const isOpening = this.#mode === "opening" || isAddressedTest;
+    const isAwaited = this.#cluster.controller.source === this.#awaitedSource;
+    const isOpening = this.#mode === "opening" || isAwaited;
+    this.#awaitedSource = undefined;
     // Pending changes to the old world belong to the current history entry.
     const isInSameSection = sectionOf(location) === document.body.dataset.section;
     if (this.#planned && isInSameSection && !isOpening && !this.#awaitsLesson) {
@@ -221,7 +230,8 @@ export class AddressBar {
       withLessons(this.#cluster, () => location.hash === hash && this.#follow());
       return;
     }
-    if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(section)) {
+    const source = addressedSource();
+    if ((hash === "#laboratory" || hash === "") && !source && this.#places.hasOther(section)) {
       this.#written = hash;
       void this.#restore(section);
       return;
@@ -230,27 +240,27 @@ export class AddressBar {
       this.#places.show(section);
     }
     const isBare = hash === "" && document.body.dataset.section !== "learn";
-    if (hidesCluster(section) || hash === this.#written || isBare) {
+    // Two runs that fit into no link may have the same fragment.
+    const isShown = hash === this.#written && !history.state?.run;
+    if (hidesCluster(section) || isShown || isBare) {
       return;
     }
     this.#written = hash;
     this.#mode = "opening";
-    if (section === "laboratory" && isLinkText(hash)) {
+    if (section === "laboratory" && source) {
       this.#places.leaveLesson();
     }
     this.#places.show(section);
-    const isLesson = section === "learn" && !isLinkText(hash);
+    const isLesson = section === "learn" && !source;
     if (isLesson) {
       this.#openLesson(hash);
-    } else if (isLinkText(hash)) {
+    } else if (source) {
       // The opening may be shown before any cluster has loaded, and would then cover the link's cluster.
       this.#cluster.controller.set({ coursePage: undefined });
     }
-    const opened = isLesson || (isLinkText(hash) && this.#places.open(hash));
+    const opened = isLesson || (source && this.#places.open(source, () => this.#recallOrigin()));
     this.#mode = opened ? "writing" : "faulty";
-    if (opened && !isLesson) {
-      this.#recallOrigin();
-    }
+    this.#awaitSource();
   }
 
   /** An address that this page has written holds the reader's own run. Its entry knows from which link or exercise that run came. */
@@ -308,17 +318,45 @@ export class AddressBar {
       }
     }
     this.#awaitsLesson = false;
-    const address = learns
-      ? { fragment: lessonFragment(controller), whole: true }
-      : (testAddress(controller.state) ?? controller.sharing.address());
+    if (learns) {
+      const fragment = lessonFragment(controller);
+      this.#whole = true;
+      this.#putIfNew(fragment === undefined ? "" : `#${fragment}`);
+    } else {
+      this.#writeRun();
+    }
+  }
+
+  #writeRun(): void {
+    const { controller } = this.#cluster;
+    const { sharing, state } = controller;
+    const address = sharing.address();
     if (!address) {
       return;
     }
-    if (this.#whole && !address.whole) {
+    const { fragment = "laboratory", whole, left_out } = address;
+    if (this.#whole && left_out === "everything") {
+      sharing.offerFile();
+    } else if (this.#whole && !whole) {
       controller.say(words.address_too_short);
     }
-    this.#whole = address.whole;
-    const fragment = address.fragment === undefined ? "" : `#${address.fragment}`;
+    const wasWhole = this.#whole;
+    this.#whole = whole;
+    if (whole && wasWhole) {
+      this.#putIfNew(`#${fragment}`);
+      return;
+    }
+    this.#put(`#${fragment}`);
+    if (!whole && actionsIn(state) <= KEPT_ACTIONS_MAX) {
+      try {
+        history.replaceState({ ...history.state, run: sharing.source(address) }, "");
+      } catch {
+        // The browser has no room for the run. The reader has been told to save it.
+      }
+    }
+  }
+
+  #putIfNew(fragment: string): void {
     if (fragment !== this.#written) {
       this.#put(fragment);
     }
@@ -339,10 +377,9 @@ export class AddressBar {
   }
 }
 
-/** Returns the address of a built-in test's graded run, whose score a link to its moment would lose. */
-function testAddress(state: State) {
-  const name = shownGraded(state)?.built_in;
-  return name === undefined ? undefined : { fragment: `course.${name}`, whole: true };
+/** Returns the source that the current entry of the history names: its link, or the run that did not fit into one. */
+function addressedSource(): WorldSource | undefined {
+  return history.state?.run ?? (isLinkText(location.hash) ? location.hash : undefined);
 }
 
 /** Returns the page's address without the fragment, the parameters that name a run, and these others. */
@@ -365,7 +402,7 @@ function isAway(): boolean {
 
 /** True if a fragment is meant as the link to a run, an exercise or a test, even a damaged one. It works without the core. */
 function isLinkText(hash: string): boolean {
-  return /^#(?:run|exercise)\./i.test(hash) || Boolean(linkedTestName(hash));
+  return /^#(?:run|exercise)\./i.test(hash) || /^#course\.[\w-]/.test(hash);
 }
 
 /**

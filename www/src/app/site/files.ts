@@ -10,8 +10,6 @@ import { FILES_MAX, filesIn, headOf } from "../../cluster/ui/files/dropped.js";
 import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
 import { readFiles } from "../../features/course/files.js";
 import { RaftCourse } from "../../features/course/raft-course.js";
-import { RaftScore } from "../../features/course/raft-score.js";
-import { OF_TABLE } from "../../features/course/resolver.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { lossyText } from "../../model/input/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -46,11 +44,9 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   const course = document.querySelector("raft-course");
   const stage = document.querySelector("main");
   RaftCourse.define();
-  RaftScore.define();
 
-  course?.addEventListener("raft-watch-test", ({ detail: graded }) => {
-    OF_TABLE.set(graded.recording, graded);
-    if (cluster?.open(graded.recording)) {
+  course?.addEventListener("raft-watch-test", ({ detail: scenario }) => {
+    if (cluster?.open(scenario)) {
       show("laboratory");
       window.scrollTo(0, 0);
       stage?.focus({ preventScroll: true });

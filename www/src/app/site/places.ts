@@ -13,7 +13,6 @@
  * does leaving an author's lesson or an exercise. The other sections only hide the element, and change no state.
  */
 
-import { shownGraded } from "../../cluster/controls/graded.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { isChangedBefore, narrationSeed } from "../../model/state/captions.js";
 import type { SharedRun } from "../../model/state/shared-run.js";
@@ -64,11 +63,8 @@ export class Places {
   }
 
   #saveRun(): void {
-    const { run, sharing, state } = this.#cluster.controller;
-    const link = sharing.address();
-    const moment = link?.whole ? link.fragment : run?.look((world) => world.tree());
-    // Only its source gives a graded run its score.
-    this.#run = shownGraded(state) ? state.source : moment;
+    const { sharing, state } = this.#cluster.controller;
+    this.#run = sharing.source();
     this.#sharedRun = state.sharedRun;
   }
 
@@ -82,10 +78,26 @@ export class Places {
     }
   }
 
-  /** Opens a cluster from which “Learn” leads back to the lesson. Returns false if that fails. */
-  open(source: WorldSource): boolean {
-    const isOpen = this.#cluster.open(source);
-    this.#replacement = this.#cluster.controller.source;
+  /**
+   * Opens a cluster from which “Learn” leads back to the lesson. Returns false if that fails. Calls `opened` once the
+   * run has begun, which for a test is after its grading.
+   */
+  open(source: WorldSource, opened: () => void): boolean {
+    const cluster = this.#cluster;
+    const isOpen = cluster.open(source);
+    const note = () => {
+      this.#replacement = cluster.controller.source;
+      if (isOpen) {
+        opened();
+      }
+    };
+    if (cluster.controller.wanted.isResolving) {
+      this.#replacement = cluster.controller.source;
+      // The controller notes the link just after this event.
+      cluster.addEventListener("raft-ready", () => queueMicrotask(note), { once: true });
+    } else {
+      note();
+    }
     return isOpen;
   }
 
@@ -125,8 +137,7 @@ export class Places {
     controller.guide.beginAt(0);
     controller.set({ coursePage: undefined, guide: undefined });
     controller.say("");
-    this.open(this.#run ?? FIRST_SCENARIO);
-    controller.set({ sharedRun: this.#sharedRun });
+    this.open(this.#run ?? FIRST_SCENARIO, () => controller.set({ sharedRun: this.#sharedRun }));
     if (!this.#run && !controller.platform.prefersStillness()) {
       controller.play();
       controller.say("");

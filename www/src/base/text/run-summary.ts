@@ -7,10 +7,12 @@ import { joined, say } from "./say.js";
 /** A summary names at most this many actions, so that it fits the narrator's line. */
 const NAMED_MAX = 3;
 
-/** Returns the actions as their author saw them. */
+/** Returns the actions as their author saw them. Of a test's actions, only the faults stand out. */
 export function visibleActions(actions: readonly Intervention[]): Intervention[] {
   return mainActions(actions).filter(
-    ({ action }) => !("mislead" in action || "set_stopped_by" in action),
+    ({ action, by_test }) =>
+      !("mislead" in action || "set_stopped_by" in action) &&
+      !(by_test && ("request" in action || "set_workload" in action)),
   );
 }
 

@@ -54,6 +54,8 @@ export interface Frame {
 export interface Embedding {
   /** The link's fragment, including the `#`. */
   readonly link: string;
+  /** True if the run's actions do not fit into that link, so that no code may be offered. */
+  readonly isTooLarge?: boolean;
   /** The title and the steps, if the linked run is to be shown as a lesson. */
   readonly lesson?: WrittenLesson;
   /** A scenario's name or JSON, which is written in place of the link. */

@@ -1,12 +1,14 @@
 /** Decides what the code of each kind holds: the run, the captions, and whatever a revised figure had. */
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
-import { linkOf, type Recording, type Step } from "../../../pkg/raftarium.js";
+import { linkOf, type Recording, type SharedView, type Step } from "../../../pkg/raftarium.js";
 import { runSummary } from "../../base/text/run-summary.js";
 import { translated } from "../../base/text/say.js";
 import type { Attributes, Embedding, WrittenLesson } from "../../base/text/snippets.js";
-import { enterCore, isLink, openLink } from "../../base/wasm/load.js";
+import { enterCore, testLinkOf } from "../../base/wasm/load.js";
+import { withoutTest } from "../../base/wasm/without-test.js";
 import type { Controller } from "../../model/controller.js";
 import { posterUsIn } from "../../model/time/poster.js";
+import { linkedBy } from "../../model/time/sharing.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import { fallbackPicture, fallbackPoster, layoutOf } from "../stage/picture.js";
 import { type Draft, firstDifferenceUs } from "./draft.js";
@@ -18,6 +20,8 @@ import type { Original, Project } from "./work.js";
 const PLAYBACK = ["parts", "level", "paused"];
 /** Without `parts`, a lesson would open in the guide. */
 const FIGURE_PARTS = "ring logs stores";
+/** The manual's tag for a graded run. Its list of events has the clients' JSON. */
+const SCORE_PLAYBACK = { parts: "ring logs score narration", paused: "" };
 const POSTER_EXPRESSION = /^(data-)?poster=/;
 
 export function aboutRun(run: RunningWorld): string {
@@ -73,7 +77,10 @@ export class Embeddings {
   readonly #original: Original | undefined;
   readonly #recording: Recording;
   readonly #fragment: string;
+  readonly #view: SharedView;
+  readonly #builtInTest: string | undefined;
   readonly #about: string;
+  readonly #figureParts: string;
   /** The poster's picture. */
   readonly #poster: string | undefined;
   readonly #layout: Step["layout"];
@@ -84,7 +91,10 @@ export class Embeddings {
     this.#original = original;
     this.#recording = run.enter((world) => world.recording());
     this.#fragment = controller.sharing.address()?.fragment ?? "";
+    this.#view = controller.sharing.view;
+    this.#builtInTest = controller.sharing.builtInTest;
     this.#about = aboutRun(run);
+    this.#figureParts = run.timekeeping.by === "moves" ? `${FIGURE_PARTS} network` : FIGURE_PARTS;
     const lesson = original && lessonIn(original.source);
     const exerciseTitle = lesson && hasTask(lesson) ? lesson.title : undefined;
     this.picture = fallbackPicture(run, controller.state, exerciseTitle);
@@ -115,18 +125,26 @@ export class Embeddings {
     return this.#poster !== undefined;
   }
 
+  /** True for a graded run. A figure with captions leaves its score behind. */
+  get hasTest(): boolean {
+    return this.#recording.scenario.test !== undefined;
+  }
+
   atMoment(): Embedding {
     // A link's moment wins over a poster.
     const picture = this.pastedPicture ?? this.picture;
-    return { ...this.#common(false), link: `#${this.#fragment}`, picture };
+    return { ...this.#withoutCaptions(), link: `#${this.#fragment}`, picture };
   }
 
   fromStart(): Embedding {
     const original = this.#original;
-    const embedding = { ...this.#common(false), link: this.#startLink(this.#recording) };
+    if (this.#builtInTest !== undefined) {
+      return this.#startOfTest(this.#builtInTest);
+    }
+    const embedding = { ...this.#withoutCaptions(), ...this.#startLink(this.#recording) };
     // A scenario's name or JSON is easier to read and to edit than a link, but no attribute names a diagram.
     const needsLink = !this.#isUnchanged || (this.#hasNewView && !this.#layout);
-    return original && !needsLink && !original.isLesson && !isLink(original.source)
+    return original && !needsLink && !original.isLesson && !linkedBy(original.source)
       ? { ...embedding, scenario: original.source }
       : embedding;
   }
@@ -142,7 +160,8 @@ export class Embeddings {
     const title = draft.title ?? words.usual_title;
     // The link to a changed run has the lesson's rules, and must not have its old captions.
     const { recording, rules, ...others } = given ?? {};
-    const { scenario: running } = this.#recording;
+    const run = withoutTest(this.#recording);
+    const { scenario: running } = run;
     // An older lesson may omit this field, and then has another default than the link's recording.
     const { candidates_catch_up = false } = running;
     const played = given ? { ...recordingOf(given).scenario, candidates_catch_up } : running;
@@ -152,11 +171,11 @@ export class Embeddings {
     const fields = draft.isAsGiven && given && !isRetitled ? given : others;
     const lesson = { ...fields, title, steps: steps.map(withoutSolution) };
     const common = this.#common(!isNarrated);
-    const parts = common.attributes.parts ?? FIGURE_PARTS;
+    const parts = common.attributes.parts ?? this.#figureParts;
     return {
       ...common,
       ...(isNarrated && { attributes: { ...common.attributes, parts } }),
-      link: this.#startLink({ ...this.#recording, scenario }),
+      ...this.#startLink({ ...run, scenario }),
       about: paragraphOf(lesson),
       lesson,
     };
@@ -166,6 +185,27 @@ export class Embeddings {
   get #isUnchanged(): boolean {
     const { interventions = [] } = this.#recording;
     return firstDifferenceUs(this.#original?.actions ?? [], interventions) === Infinity;
+  }
+
+  #startOfTest(name: string): Embedding {
+    const { seed } = this.#recording;
+    const embedding = this.#withoutCaptions();
+    const view = this.#startView;
+    if (view.sight !== undefined || view.speed_ppm !== undefined) {
+      const shown = { moment: { events: 0, at_us: 0 }, view };
+      return { ...embedding, link: `#${testLinkOf({ name, seed, shown })}` };
+    }
+    const fragment = testLinkOf({ name, seed });
+    const needsSeed = fragment !== testLinkOf({ name });
+    const attributes = { ...(needsSeed && { seed: String(seed) }), ...embedding.attributes };
+    return { ...embedding, link: `#${fragment}`, scenario: name, attributes };
+  }
+
+  #withoutCaptions() {
+    const common = this.#common(false);
+    return this.hasTest && !common.hasOwnPlayback
+      ? { ...common, hasOwnPlayback: true, attributes: { ...SCORE_PLAYBACK, ...common.attributes } }
+      : common;
   }
 
   #common(isInGuide: boolean) {
@@ -195,11 +235,17 @@ export class Embeddings {
     };
   }
 
-  #startLink(recording: Recording): string {
-    // The selection and the open panel belong to the moment.
-    const { sight, speed_ppm } = openLink(this.#fragment).view ?? {};
+  /** The selection and the open panel belong to the moment. */
+  get #startView(): SharedView {
+    const { sight, speed_ppm } = this.#view;
     const original = this.#original;
-    const view = { paused: !original?.plays || original.isLesson, sight, speed_ppm };
-    return `#${enterCore(() => linkOf(JSON.stringify({ recording, view }))).fragment}`;
+    const paused = !original?.plays || original.isLesson;
+    return { paused, ...(sight && { sight }), ...(speed_ppm && { speed_ppm }) };
+  }
+
+  #startLink(recording: Recording): Pick<Embedding, "link" | "isTooLarge"> {
+    const shared = JSON.stringify({ recording, view: this.#startView });
+    const { fragment = "", whole } = enterCore(() => linkOf(shared));
+    return { link: `#${fragment}`, isTooLarge: !whole };
   }
 }

@@ -38,7 +38,7 @@ const FRAME_PAGE = /(player|frame|embed)\.html$/;
 const ADDRESS = /[?&](scenario|level|controls|parts)=|(player|frame|embed)\.html[?#]/;
 /** The markup and the punctuation around an address, as in `src="…">` or `[text](…).` */
 const AROUND_ADDRESS = /^[^?#]*["'(<`*]|["')>.,`*]{1,4}$/g;
-const LINK = /\brun\.\d+\.[\w.-]*\w/;
+const LINK = /\brun\.\d+\.[\w.-]*\w|(?<=#)course\.[\w.-]*[\w-]/;
 
 /** Throws an error that names the cause if the text holds no figure. */
 export function figureIn(text: string): Pasted {
@@ -174,7 +174,7 @@ function addressIn(text: string): Pasted | undefined {
 /** Returns `undefined` unless the address shows a cluster. Our frames can also show a story or a table. */
 function atAddress(address: string, system: System, attributes?: Attributes): Pasted | undefined {
   const [, page = "", query, fragment = ""] = /^([^?#]*)([^#]*)(.*)/s.exec(address) ?? [];
-  const link = /^#(run|exercise|learn)\./i.test(fragment) ? { link: fragment } : {};
+  const link = /^#(run|course|exercise|learn)\./i.test(fragment) ? { link: fragment } : {};
   const parameters = new URLSearchParams(query);
   // A frame ignores this attribute.
   parameters.delete("src");

@@ -2,6 +2,7 @@
 import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
+import status from "../../../../src/text/en/status.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import type { Embedding } from "../../base/text/snippets.js";
@@ -135,11 +136,15 @@ class RaftEmbedding extends Part {
     const given = draft.given?.lesson;
     return html`${captionFields(draft, () => this.requestUpdate())}
       ${given && hasSolution(given) ? html`<p class="own muted">${words.without_solutions}</p>` : nothing}
+      ${embeddings.hasTest ? html`<p class="own">${status.score_stays}</p>` : nothing}
       ${earlier.map((project) => this.#earlier(project))}
       ${fits ? this.#code(embedding) : html`<p role="alert">${limits}</p>`}`;
   }
 
   #code(embedding: Embedding | undefined) {
+    if (embedding?.isTooLarge) {
+      return html`<p role="alert">${words.too_large}</p>`;
+    }
     const original = this.#shown?.project.original;
     const toggle = this.#change(() => {
       if (original) {
@@ -219,10 +224,11 @@ class RaftEmbedding extends Part {
   }
 
   /** A text that can't be read stays in the field, where its author can correct it. */
-  readonly #read = ({ target }: Event) => {
+  readonly #read = async ({ target }: Event) => {
     const field = target as HTMLTextAreaElement;
     if (field.value.trim() !== "") {
-      this.#outcome = revise(this.controller, field.value);
+      const outcome = revise(this.controller, field.value);
+      this.#outcome = outcome instanceof Promise ? await outcome : outcome;
     }
     if (this.#outcome?.isOpen) {
       field.value = "";

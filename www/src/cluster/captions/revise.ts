@@ -2,12 +2,17 @@
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import failures from "../../../../src/text/en/failures.json" with { type: "json" };
+import score from "../../../../src/text/en/score.json" with { type: "json" };
 import { sourceError } from "../../base/text/failures.js";
+import { spelled } from "../../base/text/language.js";
 import { joined, say } from "../../base/text/say.js";
 import type { Embedding, WrittenLesson } from "../../base/text/snippets.js";
-import { isLink, openLink } from "../../base/wasm/load.js";
+import { gradedScenario, isLink, isTestFile } from "../../base/wasm/load.js";
 import type { Controller } from "../../model/controller.js";
+import type { Resolved } from "../../model/run/resolver.js";
+import type { Opening } from "../../model/state/opening.js";
 import { LAYOUTS } from "../../model/state/state.js";
+import { linkedBy } from "../../model/time/sharing.js";
 import { CONSEQUENCES_US } from "../../model/world/consequences.js";
 import { EVENTS_AT_ONCE, inCopy } from "../../model/world/copies.js";
 import { endOfPlotUs } from "../../model/world/end-of-plot.js";
@@ -28,21 +33,43 @@ export interface Outcome {
   readonly message: string;
 }
 
-/** Opens the figure in a text. If that fails, the present run and draft stay as they are. */
-export function revise(controller: Controller, text: string): Outcome {
+/**
+ * Opens the figure in a text, at once unless its test must be graded. If that fails, the present run and draft stay
+ * unchanged.
+ */
+export function revise(controller: Controller, text: string): Outcome | Promise<Outcome> {
+  const failed = (error: unknown) => ({
+    isOpen: false,
+    message: say(words.not_opened, { reason: sourceError(error) }),
+  });
   try {
     const pasted = figureIn(text);
-    open(controller, pasted);
-    const { tagCount = 1 } = pasted;
-    const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
-    return { isOpen: true, message: joined("sentences", [words.opened, others]) };
+    const figure = figureOf(pasted);
+    const { run } = controller;
+    const finish = (resolved: Resolved) => {
+      controller.platform.resumeLanguage?.();
+      if ("refusal" in resolved) {
+        return { isOpen: false, message: spelled(resolved.refusal.message) };
+      }
+      if (controller.run !== run) {
+        throw new Error(words.replaced);
+      }
+      open(controller, pasted, figure, resolved);
+      const { tagCount = 1 } = pasted;
+      const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
+      return { isOpen: true, message: joined("sentences", [words.opened, others]) };
+    };
+    const { signal } = new AbortController();
+    const resolved = controller.host.resolve({ source: figure.source }, figure.seed, signal);
+    return resolved instanceof Promise ? resolved.then(finish).catch(failed) : finish(resolved);
   } catch (error) {
-    return { isOpen: false, message: say(words.not_opened, { reason: sourceError(error) }) };
+    return failed(error);
   }
 }
 
-export function reviseFile(controller: Controller, text: string): void {
-  const { isOpen, message } = revise(controller, text);
+export async function reviseFile(controller: Controller, text: string): Promise<void> {
+  const { isOpen, message } = await revise(controller, text);
+  controller.platform.resumeLanguage?.();
   controller.say(isOpen ? joined("sentences", [message, words.find_it]) : message);
 }
 
@@ -59,8 +86,9 @@ export function reopen(controller: Controller, project: Project): void {
 
 /** True if `revise` would refuse the figure of this embedding for the length of its run. */
 export function isTooLongToRevise({ platform }: Controller, embedding: Embedding): boolean {
+  // The other links are those of built-in tests, which are short enough.
   if (!isLink(embedding.link)) {
-    return true;
+    return false;
   }
   const trial = RunningWorld.open(platform, embedding.link, undefined);
   try {
@@ -70,22 +98,34 @@ export function isTooLongToRevise({ platform }: Controller, embedding: Embedding
   }
 }
 
-function open(controller: Controller, pasted: Pasted): void {
-  const { attributes, content, picture, systems } = pasted;
-  if (BUILT_IN.test(pasted.source)) {
+/** Returns the source and the seed of a figure's run, and its lesson if it has one. */
+function figureOf({ source: written, attributes }: Pasted) {
+  if (BUILT_IN.test(written)) {
     throw new Error(words.no_run);
   }
-  const name = /^[\w-]+$/.exec(pasted.source)?.[0];
+  const lesson = lessonIn(written);
+  const seed = attributes?.seed ? Number(attributes.seed) : undefined;
+  // The pasted tag's parts decide whether a test file is graded, and not the laboratory's.
+  const isGraded = /\bscore\b/i.test(attributes?.parts ?? "") && isTestFile(written);
+  const run = isGraded ? JSON.stringify(gradedScenario(written, score.test_file)) : written;
+  return { source: lesson ? runIn(lesson) : run, seed, lesson };
+}
+
+function open(
+  controller: Controller,
+  pasted: Pasted,
+  { source, seed, lesson }: ReturnType<typeof figureOf>,
+  { run: played = source, hasOwnSeed, builtInTest }: Opening,
+): void {
+  const { attributes, content, picture, systems } = pasted;
+  const name = typeof played === "string" && /^[\w-]+$/.exec(played)?.[0];
   if (name && !controller.state.shipped.some((scenario) => scenario.name === name)) {
     throw new Error(say(failures.no_such_scenario, { name }));
   }
-  const lesson = lessonIn(pasted.source);
-  const source = lesson ? runIn(lesson) : pasted.source;
-  const seed = attributes?.seed ? Number(attributes.seed) : undefined;
   // A failure here reaches only the dialog, and fires no event.
-  const trial = RunningWorld.open(controller.platform, source, seed);
+  const trial = RunningWorld.open(controller.platform, played, hasOwnSeed ? undefined : seed);
   try {
-    checkLimits(trial, lesson);
+    checkLimits(trial, lesson, builtInTest !== undefined);
   } finally {
     trial.free("");
   }
@@ -95,11 +135,11 @@ function open(controller: Controller, pasted: Pasted): void {
   controller.time.finishSeek();
   const run = controller.session.world();
   const isAtMoment = !lesson && run.now.at_us > 0;
-  const isPaused =
-    !attributes || "paused" in attributes || (isLink(source) && openLink(source).view?.paused);
+  const view = linkedBy(source)?.view;
+  const isPaused = !attributes || "paused" in attributes || view?.paused;
   const isEdited = content !== undefined && !isOurs(content, run, lesson);
   // Only a link has a view of its own, which the guide ignores. Any other run must not get the laboratory's last one.
-  const usual = !lesson && isLink(source) ? controller.state.stageMode : "ring";
+  const usual = !lesson && view ? controller.state.stageMode : "ring";
   const isNarrated = usesNarrator(pasted, lesson);
   const ofStep = isNarrated ? undefined : lesson?.steps.at(-1)?.layout;
   const layout = ofStep ?? attributes?.layout?.trim().toLowerCase();
@@ -143,9 +183,13 @@ function usesNarrator({ source, attributes }: Pasted, lesson: WrittenLesson | un
 }
 
 /** Throws unless the run fits into a link, and the seeks to its moment, actions and steps all finish at once. */
-function checkLimits(trial: RunningWorld, lesson: WrittenLesson | undefined): void {
+function checkLimits(
+  trial: RunningWorld,
+  lesson: WrittenLesson | undefined,
+  isBuiltInTest: boolean,
+): void {
   const { left_out } = trial.enter((world) => world.link({}));
-  if (left_out === "interventions" || left_out === "everything") {
+  if (!isBuiltInTest && (left_out === "interventions" || left_out === "everything")) {
     throw new Error(words.too_large);
   }
   if (isTooLong(trial, lesson)) {

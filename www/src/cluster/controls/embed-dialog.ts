@@ -74,7 +74,7 @@ export class RaftEmbedDialog extends Part {
     const { fragment, left_out } = controller.sharing.address() ?? {};
     if (!run || fragment === undefined || left_out === "interventions") {
       this.#release();
-      controller.say(words.too_large_for_a_link);
+      controller.sharing.offerFile();
       return;
     }
     this.#openings += 1;

@@ -17,7 +17,9 @@ export const EMBEDDING = new Lazy(async () => {
  */
 export function holdsEmbedding(text: string, kind: InputKind | undefined): boolean {
   const hasTag = /<raft-cluster\s|\(["']raft-cluster["']\)/.test(text);
-  const hasFrame = /\b(player|frame|embed)\.html(\?\S*scenario=|(\?\S*)?#run\.)/.test(text);
+  const hasFrame = /\b(player|frame|embed)\.html(\?\S*scenario=|(\?\S*)?#(run|course)\.)/.test(
+    text,
+  );
   const hasLesson =
     /^ *(```|~~~).*\s+\{/m.test(text) && /"steps"\s*:/.test(text) && /"recording"\s*:/.test(text);
   // JSON may quote a tag, and has its own messages if it is faulty.
@@ -38,6 +40,6 @@ export async function openEmbedding(text: string, controller: Controller): Promi
   }
   controller.platform.resumeLanguage?.();
   if (controller.source === source) {
-    reviseFile(controller, text);
+    await reviseFile(controller, text);
   }
 }

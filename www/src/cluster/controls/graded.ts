@@ -9,14 +9,7 @@ declare module "../../model/state/opening.js" {
   }
 }
 
-/** Returns the graded run, unless an action has made the shown branch depart from it. */
+/** Returns the graded run while it is shown. It is the first branch, and every action of the reader starts another. */
 export function shownGraded({ opening, branches }: State): GradedRun | undefined {
-  const graded = opening?.graded;
-  const first = branches?.branches[0];
-  if (!graded || !first || first.id !== branches.shown) {
-    return undefined;
-  }
-  // An action before the test's end starts another branch, but a later one extends the first.
-  const isExtended = first.interventions > (graded.recording.interventions?.length ?? 0);
-  return isExtended && branches.now.events > graded.end.events ? undefined : graded;
+  return branches && branches.shown === branches.branches[0]?.id ? opening?.graded : undefined;
 }

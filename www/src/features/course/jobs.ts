@@ -3,7 +3,7 @@
  * stopped without losing its rows, and so that it can run in the page if no worker may start.
  */
 import { CourseRun, CourseTable, type GradedRun } from "../../../pkg/raftarium.js";
-import type { TableRequest, TableResult, TableState, TestRequest } from "./protocol.js";
+import type { TableRequest, TableResult, TableState, TestRequest, TestState } from "./protocol.js";
 
 /** The number of events simulated between two checks of the clock. They take a few milliseconds. */
 const EVENTS = 2_000;
@@ -25,13 +25,6 @@ export function tableJobs({ sliceMs, load, enter }: TableHost) {
   let table: CourseTable | undefined;
   /** The run that is being prepared for watching. */
   let run: CourseRun | undefined;
-  const beginRun = (make: () => CourseRun | undefined): boolean =>
-    enter(() => {
-      run?.free();
-      run = undefined;
-      run = make();
-      return run !== undefined;
-    });
   const withTable = <Result>(call: (table: CourseTable) => Result): Result =>
     enter(() => {
       if (!table) {
@@ -52,9 +45,11 @@ export function tableJobs({ sliceMs, load, enter }: TableHost) {
     advance: () => withTable((table) => advance(table, sliceMs)),
     result: (): TableResult =>
       withTable((table) => ({ rows: table.rows(), csv: table.csv(), markdown: table.markdown() })),
-    beginRow: (row: number) => beginRun(() => table?.watch(row)),
-    beginTest: ({ name, text, seed }: TestRequest) =>
-      beginRun(() => new CourseRun(name, text, seed)),
+    scenarioOf: (row: number) => withTable((table) => table.watch(row)),
+    beginRun: ({ scenario, seed }: TestRequest): void =>
+      enter(() => {
+        run = new CourseRun(scenario, seed);
+      }),
     advanceRun: () => enter(() => advanceRun(run, sliceMs)),
   };
   const close = () => {
@@ -82,8 +77,7 @@ function newTable({ files, choices, seeds }: TableRequest): CourseTable {
   return table;
 }
 
-/** Returns the graded run, or `undefined` if it needs another slice. */
-function advanceRun(run: CourseRun | undefined, sliceMs: number): GradedRun | undefined {
+function advanceRun(run: CourseRun | undefined, sliceMs: number): TestState {
   if (!run) {
     throw new Error("No run has been started.");
   }
@@ -92,7 +86,7 @@ function advanceRun(run: CourseRun | undefined, sliceMs: number): GradedRun | un
   do {
     graded = run.advance(EVENTS);
   } while (!graded && performance.now() < endMs);
-  return graded;
+  return { graded, percent: run.percent() };
 }
 
 function advance(table: CourseTable, sliceMs: number): TableState {

@@ -1,5 +1,5 @@
 /** The requests and results of the jobs that run test files. */
-import type { Choice, Progress, Row } from "../../../pkg/raftarium.js";
+import type { Choice, GradedRun, Progress, Row, Scenario } from "../../../pkg/raftarium.js";
 
 /** A file's name, with its text or with the reason why it could not be read. */
 export type CourseInput = { name: string; text: string } | { name: string; problem: string };
@@ -11,11 +11,17 @@ export interface TableRequest {
   seeds: number | undefined;
 }
 
-/** A test that is run once, with the default settings. The seed defaults to the file's own, or else to 1. */
+/** A scenario whose test is run once. */
 export interface TestRequest {
-  name: string;
-  text: string;
-  seed: number | undefined;
+  scenario: Scenario;
+  seed: number;
+}
+
+/** The state of that run after a slice of work. */
+export interface TestState {
+  percent: number;
+  /** The result, or `undefined` if the run needs another slice. */
+  graded: GradedRun | undefined;
 }
 
 /** The state of a table after a slice of work. */

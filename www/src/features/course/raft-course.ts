@@ -1,12 +1,12 @@
 /**
  * `<raft-course>` runs test files of the networks course, and shows their results in a table. If
  * the user has changed the settings, the table also has the results for the default settings. To
- * show a row on a stage, listen for `raft-watch-test`, whose detail is that row's graded run.
+ * show a row on a stage, listen for `raft-watch-test`, whose detail is the scenario of that row's graded run.
  */
 import { html, LitElement, nothing } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import type { Choice, GradedRun, Progress, Row } from "../../../pkg/raftarium.js";
+import type { Choice, Progress, Row, Scenario } from "../../../pkg/raftarium.js";
 import { isAbort } from "../../base/jobs/job-worker.js";
 import type { Place } from "../../base/jobs/start.js";
 import { count } from "../../base/text/names.js";
@@ -43,7 +43,7 @@ const READS = { lease: words.by_lease, read_index: words.by_read_index, log: wor
  * The event that asks for a run to be shown on a stage. Its detail has everything needed to replay
  * the run.
  */
-export type WatchEvent = CustomEvent<GradedRun>;
+export type WatchEvent = CustomEvent<Scenario>;
 
 export class RaftCourse extends anyDocument(LitElement) {
   static override properties = {
@@ -262,13 +262,13 @@ export class RaftCourse extends anyDocument(LitElement) {
   }
 
   async #watch(row: number): Promise<void> {
-    const graded = await this.#table?.watch(row).catch((error) => this.#fail(error));
-    if (graded) {
+    const scenario = await this.#table?.watch(row).catch((error) => this.#fail(error));
+    if (scenario) {
       this.watched = row;
-      const { scenario, seed } = graded.recording;
-      this.#announce(say(words.on_the_stage, { title: scenario.title ?? "", seed }));
+      const { title = "", seed = 1 } = scenario;
+      this.#announce(say(words.on_the_stage, { title, seed }));
       const event: WatchEvent = new CustomEvent("raft-watch-test", {
-        detail: graded,
+        detail: scenario,
         bubbles: true,
         composed: true,
       });

@@ -2,14 +2,15 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/score.json" with { type: "json" };
 import type { Figure, GradedRun, Moment, Totals } from "../../../pkg/raftarium.js";
-import { count, seconds } from "../../base/text/names.js";
-import { say } from "../../base/text/say.js";
+import { count, labelled, seconds } from "../../base/text/names.js";
+import { joined, say } from "../../base/text/say.js";
 import { shownGraded } from "../../cluster/controls/graded.js";
 import { definePart } from "../../cluster/ui/define.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import type { Flow } from "../../model/run/pace.js";
 import type { Frame } from "../../model/world/frame.js";
+import type { RunningWorld } from "../../model/world/running-world.js";
 import { tiers } from "./course.css.js";
 import { layout } from "./score.css.js";
 import { isOver, nextRedirect, totalsAt, wayBack } from "./score.js";
@@ -92,6 +93,26 @@ export class RaftScore extends Part {
     </section>`;
   }
 
+  /** Returns the score as paragraphs for paper, which may show another moment than the screen. `run` is the live run. */
+  printed(run: RunningWorld, now: Moment): string[] {
+    const graded = this.controller.state.opening?.graded;
+    const branches = run.enter((world) => world.branches());
+    if (!graded || !shownGraded({ ...this.controller.state, branches })) {
+      return [words.changed];
+    }
+    const hasVerdict = isOver(graded, now);
+    const totals = totalsAt(graded, now);
+    const figures = FIGURES.map((figure) => {
+      const tier = hasVerdict && tierOf(graded, figure);
+      const value = valueText(figure, totals);
+      const shown = tier ? say(words.with_tier, { value, tier: words.tiers[tier] }) : value;
+      return labelled(words.figures[figure], shown);
+    });
+    const redirects = labelled(words.redirects, count(totals.redirects));
+    const remarks = hasVerdict ? graded.row.remarks : [];
+    return [headline(graded, hasVerdict), joined("clauses", [...figures, redirects]), ...remarks];
+  }
+
   #backButton(graded: GradedRun) {
     const goBack = () => {
       const { state, time } = this.controller;
@@ -125,21 +146,33 @@ function headline({ row, recording, end }: GradedRun, hasVerdict: boolean): stri
   return row.standing === "passed" ? say(words.passed, names) : say(words.failed, names);
 }
 
-function figureOf(graded: GradedRun, figure: Figure, totals: Totals, hasVerdict: boolean) {
-  const isLatency = figure === "median_latency";
-  const withUnit = (value: string) => (isLatency ? say(words.milliseconds, { value }) : value);
+function withUnit(figure: Figure, value: string): string {
+  return figure === "median_latency" ? say(words.milliseconds, { value }) : value;
+}
+
+function valueText(figure: Figure, totals: Totals): string {
+  if (figure !== "median_latency") {
+    return count(totals[figure]);
+  }
   const latencyUs = totals.median_latency_us;
-  const latency = latencyUs === undefined ? "-" : withUnit((latencyUs / 1000).toFixed(3));
-  const tier = hasVerdict && graded.row.cells.find((cell) => cell.figure === figure)?.tier;
+  return latencyUs === undefined ? "-" : withUnit(figure, (latencyUs / 1000).toFixed(3));
+}
+
+function tierOf({ row }: GradedRun, figure: Figure) {
+  return row.cells.find((cell) => cell.figure === figure)?.tier;
+}
+
+function figureOf(graded: GradedRun, figure: Figure, totals: Totals, hasVerdict: boolean) {
+  const tier = hasVerdict && tierOf(graded, figure);
   const limits = graded.limits.filter((limit) => limit.figure === figure);
   return html`<div>
     <dt>${words.figures[figure]}</dt>
     <dd>
-      <span class="value">${isLatency ? latency : count(totals[figure])}</span>
+      <span class="value">${valueText(figure, totals)}</span>
       ${tier ? html`<span class="tier ${tier}">${words.tiers[tier]}</span>` : nothing}
     </dd>
     <dd class="limits">
-      ${limits.map(({ tier, below }) => html`<span>${say(words.limit, { tier: words.tiers[tier], below: withUnit(String(Number(below))) })}</span> `)}
+      ${limits.map(({ tier, below }) => html`<span>${say(words.limit, { tier: words.tiers[tier], below: withUnit(figure, String(Number(below))) })}</span> `)}
     </dd>
   </div>`;
 }

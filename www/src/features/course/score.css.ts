@@ -76,6 +76,11 @@ export const layout = css`
   .remark {
     margin-block-start: 0.25rem;
   }
+  @media print {
+    header button {
+      display: none;
+    }
+  }
   @media (pointer: coarse) {
     header button {
       min-height: 2.5rem;

@@ -3,7 +3,7 @@
  * the cluster on the stage alone. If no worker may start, it runs in the page.
  */
 import words from "../../../../src/text/en/course.json" with { type: "json" };
-import type { GradedRun } from "../../../pkg/raftarium.js";
+import type { Scenario } from "../../../pkg/raftarium.js";
 import { JobWorker } from "../../base/jobs/job-worker.js";
 import type { Place, WorkerScript } from "../../base/jobs/start.js";
 import { say } from "../../base/text/say.js";
@@ -31,8 +31,6 @@ const SCRIPT: WorkerScript<TableJobs> = {
 export class TableRun {
   readonly #worker = new JobWorker(SCRIPT);
   #isStopped = false;
-  /** The worker prepares one row at a time. */
-  #watching: Promise<unknown> = Promise.resolve();
 
   get place(): Place | undefined {
     return this.#worker.place;
@@ -51,13 +49,9 @@ export class TableRun {
     return { ...(await this.#worker.run("result", undefined)), isStopped: state.hasMore };
   }
 
-  /** Returns the graded run of a row, if that row has run. */
-  watch(row: number): Promise<GradedRun | undefined> {
-    const graded = this.#watching.then(async () =>
-      (await this.#worker.run("beginRow", row)) ? finishRun(this.#worker) : undefined,
-    );
-    this.#watching = graded.catch(() => undefined);
-    return graded;
+  /** Returns the scenario of a row's graded run, if that row has run. */
+  watch(row: number): Promise<Scenario | undefined> {
+    return this.#worker.run("scenarioOf", row);
   }
 
   /** Ends the run after the current slice. The finished rows are kept. */
@@ -69,14 +63,6 @@ export class TableRun {
   close(): void {
     this.#worker.stop();
   }
-}
-
-async function finishRun(worker: JobWorker<TableJobs>): Promise<GradedRun> {
-  let graded: GradedRun | undefined;
-  while (!graded) {
-    graded = await worker.run("advanceRun", undefined);
-  }
-  return graded;
 }
 
 /** Returns the message for a failed call. A failure of the core is marked as a bug of this program. */

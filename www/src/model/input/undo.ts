@@ -11,7 +11,7 @@ type Needs = Uses<"store" | "live" | "status" | "actions" | "time"> & {
   readonly narrator: Narrator;
 };
 
-/** `figure` holds the actions of a figure that is being revised. Taking back a change to it restores its later ones. */
+/** `figure` holds the actions of a figure that is being revised. Taking back a change to it, or to a graded run, restores its later actions. */
 export function undoLastPress(
   { store, live, status, actions, time, narrator }: Needs,
   figure: readonly Intervention[],
@@ -22,23 +22,24 @@ export function undoLastPress(
   actions.withWorld((run) => {
     const done = run.call("recording").interventions ?? [];
     const press = pressesOf(done).at(-1);
-    if (!press) {
-      status.show(words.no_action);
+    if (!press || press[0].by_test) {
+      status.show(press ? words.tests_action : words.no_action);
       return;
     }
     const { after_events: events, at_us } = press[0];
     const moment = { events, at_us: at_us - run.timekeeping.moveUs };
     const { branches, room } = run.call("branches");
-    const figureBranch = branches[placeOf(figure, run.call("tree"))]?.id;
+    const tree = run.call("tree");
+    const figureBranch = branches[placeOf(figure, tree)]?.id;
     const restoresFigure = figureBranch !== undefined && firstDiffersAt(moment, done, figure);
-    if (!restoresFigure && room === 0) {
+    const restoresTest = isOnlyChange(done.length - press.length, done, tree);
+    const restored = restoresTest ? branches[0]?.id : restoresFigure ? figureBranch : undefined;
+    if (restored === undefined && room === 0) {
       status.show(words.no_room_to_undo);
       return;
     }
     const action = pressText(press, run);
-    const branch = restoresFigure
-      ? figureBranch
-      : run.call("branchBefore", done.length - press.length);
+    const branch = restored ?? run.call("branchBefore", done.length - press.length);
     narrator.forgetAfter(moment);
     store.set({ comparison: undefined });
     time.seek({ branch, to: { moment } });
@@ -53,6 +54,12 @@ export function undoLastPress(
       }
     });
   });
+}
+
+/** True if the first branch is a graded run, and only the actions from this place on have changed it. */
+function isOnlyChange(place: number, done: readonly Intervention[], tree: Recording): boolean {
+  const earlier = [...done.slice(0, place), ...(tree.interventions ?? [])];
+  return tree.scenario.test !== undefined && earlier.every(({ by_test }) => by_test);
 }
 
 /** Returns the position of the branch that has all of a figure's actions, or -1. */

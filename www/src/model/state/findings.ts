@@ -9,6 +9,9 @@ import type { State } from "./state.js";
 
 /** Returns the mistakes of the run that has just opened. They and all warnings also go to the console. */
 export function mistakesIn(state: State, run: RunningWorld, isGuided: boolean): FigureFinding[] {
+  if (run.scenario.test !== undefined) {
+    return [];
+  }
   const source = plain(state.source) as string;
   // Readers share links with their own actions, which are no mistakes of the author.
   const isShared = typeof source === "string" && isLink(source);

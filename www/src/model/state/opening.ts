@@ -14,4 +14,8 @@ export interface Opening {
   readonly speed?: number;
   /** True if a program has made the recorded actions. They are then no plot, and the program's feature ends the run. */
   readonly isDriven?: boolean;
+  /** The name of the built-in test whose unchanged run is the first branch. Its link needs no actions. */
+  readonly builtInTest?: string | undefined;
+  /** A sentence for the status line, if the run lacks something that its source has promised. */
+  readonly remark?: () => string;
 }

@@ -22,6 +22,8 @@ const KINDS = {
   nothing_follows: { priority: 1, end: "play" },
   /** The action that “Undo” has taken back. */
   undone: { priority: 1, end: "play" },
+  /** The run fits into no link, so the line offers its file. */
+  no_link: { priority: 1, end: "timeout" },
   /** The actions of a link that has just been opened. */
   summary: { priority: 1, end: "timeout" },
   /** Advice on the keys, which only lies over the line for a while. */

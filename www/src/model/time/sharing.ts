@@ -5,17 +5,18 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type {
   Address,
+  Branches,
   Recording,
   Scenario,
-  Shared,
   SharedHappened,
   SharedSubject,
   SharedView,
 } from "../../../pkg/raftarium.js";
 import { type Sort, sortNames } from "../../base/text/events/sorts.js";
 import { joined } from "../../base/text/say.js";
-import { isLink, openLink } from "../../base/wasm/load.js";
+import { isLink, openLink, openTestLink, testLinkOf } from "../../base/wasm/load.js";
 import { payloadOf, tagOf } from "../../base/wasm/match.js";
+import { withoutTest } from "../../base/wasm/without-test.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { showsReplay } from "../run/shown.js";
@@ -48,43 +49,80 @@ export class Sharing {
     this.#dockPanel = dockPanel;
   }
 
+  /** The display settings, as a link holds them. */
+  get view(): SharedView {
+    const { store, pace } = this.#uses;
+    const isUsual = pace.speed === (store.state.opening?.speed ?? FIRST_SPEED);
+    return { ...viewOf(store.state), ...(!isUsual && { speed_ppm: Math.round(pace.speed * 1e6) }) };
+  }
+
+  /** The name of the built-in test whose unchanged run is shown, if any. */
+  get builtInTest(): string | undefined {
+    const { store, live } = this.#uses;
+    const name = store.state.opening?.builtInTest;
+    const isShown = ({ shown, branches }: Branches) => shown === branches[0]?.id;
+    return name && live.run?.look((world) => isShown(world.branches())) ? name : undefined;
+  }
+
   /**
-   * Returns the link to the world's current state for the address bar, or `undefined` if there is
-   * no world.
+   * Returns the link to the shown run and moment, or `undefined` if there is no world. Every link comes from here.
+   * `run` may be a replay's copy of the live run.
    */
   address(run = this.#uses.live.run): Address | undefined {
-    const { store, pace } = this.#uses;
-    const speed = pace.speed === FIRST_SPEED ? {} : { speed_ppm: Math.round(pace.speed * 1e6) };
-    const view = { ...viewOf(store.state), ...speed };
-    return run?.look((world) => world.link(view));
+    const { view, builtInTest: name } = this;
+    return run?.look((world) => {
+      if (name === undefined) {
+        return world.link(view);
+      }
+      // The link to a built-in test has neither other branches nor names.
+      const { branches, now: moment } = world.branches();
+      const whole = branches.length === 1 && branches[0]?.name === "";
+      const long = whole ? undefined : world.link(view);
+      const { compared, ...alone } = view;
+      const fragment = testLinkOf({ name, seed: world.seed, shown: { moment, view: alone } });
+      return long?.whole
+        ? long
+        : { fragment, whole, left_out: whole ? "nothing" : "other_branches" };
+    });
+  }
+
+  /** Returns the source that opens all of the run at its shown moment: its link, or else its recording. */
+  source(address = this.address()): WorldSource | undefined {
+    return address?.whole ? `#${address.fragment}` : this.#uses.live.run?.look((it) => it.tree());
+  }
+
+  /** Says that the run fits into no link. The status line then has a button that saves it. */
+  offerFile(): void {
+    this.#uses.status.show(words.too_large_for_a_link, "no_link");
   }
 
   /** If the source is a link, returns the settings of the stage with which it will open. */
   stageAsLinked(source: WorldSource): Pick<State, "stageMode" | "logs"> | undefined {
-    const shared = sharedIn(source);
-    return shared && this.#stageIn(shared.view ?? {}, this.#writtenBeside(source));
+    const view = linkedBy(source)?.view;
+    return view && this.#stageIn(view, this.#writtenBeside(source));
   }
 
-  /** If the source is a link, applies its display settings and returns true. */
+  /** If the source is a link with display settings, applies them and returns true. */
   showAsLinked(source: WorldSource): boolean {
     const { store, status, pace, time } = this.#uses;
-    const shared = sharedIn(source);
+    const linked = linkedBy(source);
     const written = this.#writtenBeside(source);
     this.written = {};
-    this.openedLink = shared && source;
-    if (!shared) {
+    this.openedLink = linked && source;
+    if (linked) {
+      // Restarting should run the scenario without the link's actions and moment.
+      store.set({ source: linked.start });
+    }
+    const view = linked?.view;
+    if (!view) {
       return false;
     }
-    const view = shared.view ?? {};
-    // Restarting should run the scenario without the link's actions.
-    store.set({ source: shared.shipped ?? shared.recording.scenario });
-    // If the link has no display settings, the host decides how fast the world plays, and whether it does.
-    if (shared.view && !written.speed) {
+    if (!written.speed) {
       const { speed_ppm: ppm } = view;
       pace.speed = typeof ppm === "number" ? Math.max(SPEED_MIN, ppm / 1e6) : undefined;
     }
     const { isHeavy } = time;
-    const plays = (shared.view && !written.paused ? !view.paused : pace.willPlay) && !isHeavy;
+    const plays = (written.paused ? pace.willPlay : !view.paused) && !isHeavy;
     // A run that will play when a dialog closes must not play before.
     if (!plays || !pace.willPlay) {
       pace.playing = plays;
@@ -121,7 +159,7 @@ export class Sharing {
       return;
     }
     if (address.fragment === undefined) {
-      this.#uses.status.show(words.too_large_for_a_link);
+      this.offerFile();
       return;
     }
     const lacks = address.whole
@@ -161,7 +199,7 @@ export class Sharing {
     if (!run || !recording) {
       return;
     }
-    const scenario = scenarioOf(recording);
+    const scenario = scenarioOf(withoutTest(recording));
     const goal = run.look((world) => ({ events: world.events, digest: world.digest() }));
     const digest = goal && digestOf(scenario, recording.seed, goal.events);
     if (digest === undefined || digest !== goal?.digest) {
@@ -173,7 +211,8 @@ export class Sharing {
       "application/json",
       JSON.stringify(scenario, null, 2),
     );
-    status.show(joined("sentences", [message, words.same_digest]));
+    const hasTest = recording.scenario.test !== undefined;
+    status.show(joined("sentences", [message, words.same_digest, hasTest && words.score_stays]));
   }
 
   /** Downloads a recording as a file that can be opened again. Returns the message for the user. */
@@ -248,10 +287,18 @@ const leftOutTexts = (): Record<Address["left_out"], string> => ({
   everything: "",
 });
 
-/** Returns the contents of a link, or `undefined` if the source is not a valid link. */
-function sharedIn(source: WorldSource): Shared | undefined {
+/** Returns a link's view and the source of its start, or `undefined` if the source is not a valid link. */
+export function linkedBy(source: WorldSource) {
+  if (typeof source !== "string") {
+    return undefined;
+  }
   try {
-    return typeof source === "string" && isLink(source) ? openLink(source) : undefined;
+    if (isLink(source)) {
+      const { view, shipped, recording } = openLink(source);
+      return { view, start: shipped ?? recording.scenario };
+    }
+    const test = openTestLink(source);
+    return test && { view: test.shown?.view, start: test.name };
   } catch {
     // The code that opens the link reports the error.
     return undefined;

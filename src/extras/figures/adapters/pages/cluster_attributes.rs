@@ -5,6 +5,7 @@ use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
 use raftarium_runs::findings::misplaced_field;
+use raftarium_runs::link::TestLink;
 use raftarium_runs::test_file;
 use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
@@ -38,9 +39,6 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
             continue;
         }
         match name.as_str() {
-            "scenario" | "link" if is_built_in_test(value) => {
-                findings.extend(score_error(value, tag).map(TagFinding::invalid));
-            }
             "scenario" => findings.extend(scenario_findings(value, showing(tag))),
             "link" => findings.extend(link_findings(value, showing(tag))),
             _ => findings.extend(allowed_instead(name, value).map(|allowed| {
@@ -166,7 +164,9 @@ fn scenario_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
 }
 
 fn name_error(value: &str) -> Option<String> {
-    if Shipped::by_name(value).is_some() || is_lesson(value.trim()) {
+    let tests = test_file::shipped().iter().map(|&(name, _)| name);
+    let is_test = tests.clone().any(|name| name == value.trim());
+    if Shipped::by_name(value).is_some() || is_test || is_lesson(value.trim()) {
         return None;
     }
     let name = echo(value);
@@ -176,32 +176,12 @@ fn name_error(value: &str) -> Option<String> {
         ));
     }
     let all = shipped().iter().chain(demonstrations());
-    let known: Vec<&str> = all.map(|scenario| scenario.name).collect();
+    let known: Vec<&str> = all.map(|scenario| scenario.name).chain(tests).collect();
     let advice = match nearest(value, &known) {
         Some(meant) => format!("Did you mean `{meant}`?"),
         None => "The site's “Embed” writes the tag for any scenario.".into(),
     };
     Some(format!("There is no scenario `{name}`. {advice}"))
-}
-
-fn is_built_in_test(value: &str) -> bool {
-    let value = value.trim();
-    let name = value.split_once("#course.").map_or(value, |(_, name)| name);
-    test_file::shipped().iter().any(|(known, _)| *known == name)
-}
-
-/// Returns the error for a built-in test in a tag that lacks the part `score`.
-fn score_error(test: &str, tag: &StartTag) -> Option<String> {
-    let parts = tag.attributes.get("parts");
-    // A generator may fill in the parts.
-    let may_have_score = parts.is_some_and(|parts| {
-        parts.to_lowercase().contains("score") || parts.contains(['{', '$', '<'])
-    });
-    (!may_have_score).then(|| {
-        format!(
-            "`{test}` is a built-in test, which needs the part `score` in the attribute `parts`."
-        )
-    })
 }
 
 fn is_link(value: &str) -> bool {
@@ -213,16 +193,23 @@ fn link_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
     if fragment(value).starts_with("learn.") {
         return Vec::new();
     }
-    let checked = if is_link(value) {
+    let checked = if TestLink::is_one(value) {
+        check_test_link(value).map(|()| Vec::new())
+    } else if is_link(value) {
         cluster_figure::check(value, showing).map_err(|error| error.fault)
     } else {
-        Err("it has no `#run.`, `#exercise.` or `#learn.`".into())
+        Err("it has no `#run.`, `#exercise.`, `#course.` or `#learn.`".into())
     };
     checked.unwrap_or_else(|reason| {
         vec![TagFinding::invalid(format!(
             "The link can't be opened: {reason}."
         ))]
     })
+}
+
+fn check_test_link(value: &str) -> Result<(), String> {
+    let link = TestLink::open(value).map_err(|error| error.to_string())?;
+    link.scenario().map(drop).map_err(|error| error.fault)
 }
 
 /// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.

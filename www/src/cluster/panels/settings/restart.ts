@@ -1,16 +1,40 @@
 /** Starts a new cluster that has the settings and the flaws of the shown moment. */
 import words from "../../../../../src/text/en/settings.json" with { type: "json" };
-import type { Flaw, Scenario, View } from "../../../../pkg/raftarium.js";
+import {
+  checkTest,
+  type Flaw,
+  type Scenario,
+  type View,
+  type Workload,
+} from "../../../../pkg/raftarium.js";
 import { shownError } from "../../../base/text/failures.js";
 import { say } from "../../../base/text/say.js";
+import { isSimulationError } from "../../../base/wasm/errors.js";
+import { enterCore } from "../../../base/wasm/load.js";
 import type { Controller } from "../../../model/controller.js";
+import type { RunningWorld } from "../../../model/world/running-world.js";
 
-/** Returns a scenario with the settings and the flaws of a view. Its narration would no longer fit, and is left out. */
-export function withShownSettings(scenario: Scenario, view: View): Scenario {
-  const { workload, protocol, snapshots, network, disk } = view;
+/** Returns a run's scenario with the settings and the flaws of a view. Its narration would no longer fit, and is left out. */
+export function withShownSettings(run: RunningWorld, view: View): Scenario {
+  const { scenario } = run;
+  const workload = readersWorkload(run, view);
+  const { protocol, snapshots, network, disk } = view;
   const timing = { ...scenario.timing, ...view.timing };
   const changed = { ...scenario, story: "", workload, protocol, snapshots, network, disk, timing };
   return withFlaws(changed, view, view.flaws);
+}
+
+/** A test adds clients while its requests wait, which is no setting of the reader's. */
+function readersWorkload(run: RunningWorld, { workload, events }: View): Workload {
+  const isTests = run
+    .interventionsUntil(events)
+    .some(
+      ({ action, by_test }) =>
+        by_test &&
+        "set_workload" in action &&
+        action.set_workload.workload.clients === workload.clients,
+    );
+  return isTests ? { ...workload, clients: run.scenario.workload.clients } : workload;
 }
 
 /** Replaces the flaws of all replicas. The variants and the flaws of single replicas stay. */
@@ -36,6 +60,34 @@ export function restart(controller: Controller, scenario: Scenario): (() => stri
   if (error) {
     return () => say(words.cannot_start, { reason: shownError(error) });
   }
+  const field = fieldAgainstTest(scenario);
+  if (field !== undefined) {
+    return () => say(words.test_refuses, { field: labels()[field] ?? field });
+  }
   controller.open(scenario, seed);
   return undefined;
+}
+
+/** The labels of the fields that a test may refuse, by their paths. */
+const labels = (): Record<string, string> => ({
+  replicas: words.replicas,
+  spares: words.extra_replicas_not_members,
+  workload: words.workload,
+  "network.loss": words.loss,
+  "protocol.reads": words.reads,
+});
+
+/** Returns the path of the first field that the scenario's test cannot run with. */
+function fieldAgainstTest(scenario: Scenario): string | undefined {
+  try {
+    if (scenario.test !== undefined) {
+      enterCore(() => checkTest(scenario));
+    }
+    return undefined;
+  } catch (error) {
+    if (!isSimulationError(error)) {
+      throw error;
+    }
+    return error.path;
+  }
 }

@@ -74,7 +74,7 @@ export class RaftStartPanel extends Part {
     const { tick_us = run.scenario.timing.tick_us, flaws = view.flaws } = draft;
     const timing = { ...run.scenario.timing, ...view.timing, tick_us };
     const start = () => {
-      const scenario = withFlaws(withShownSettings(run.scenario, view), view, flaws);
+      const scenario = withFlaws(withShownSettings(run, view), view, flaws);
       this.refusal = restart(controller, { ...scenario, replicas, spares, timing });
     };
     return html`

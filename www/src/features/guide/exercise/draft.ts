@@ -13,6 +13,7 @@ import {
 import { listed, sentence } from "../../../base/text/names.js";
 import { mainActions } from "../../../base/text/presses.js";
 import { say } from "../../../base/text/say.js";
+import { withoutTest } from "../../../base/wasm/without-test.js";
 import { inCopy } from "../../../model/world/copies.js";
 import type { Script } from "../guide-state.js";
 import { gradedTasks } from "./exercise.js";
@@ -27,7 +28,7 @@ import {
   nameOf,
 } from "./goals.js";
 import { withRequests } from "./offers.js";
-import { type Opening, openingOf, withActionsAfter } from "./opening.js";
+import { type Opening, openingOf, openingOfTest, withActionsAfter } from "./opening.js";
 
 const WRITE = "x=1";
 const SECONDS = 5;
@@ -89,9 +90,15 @@ export function kindOf({ scenario, seed }: Recording) {
   return inCopy(scenario, seed, (world) => ({ offers: world.view().offers, moveUs: world.moveUs }));
 }
 
-export function basisOf(run: Recording, shownUs: number): Basis {
-  const kind = kindOf(run);
-  const opening = openingOf(run);
+export function basisOf(given: Recording, shownUs: number): Basis {
+  const kind = kindOf(given);
+  const test = given.scenario.test === undefined ? undefined : openingOfTest(given, shownUs);
+  // The test's later actions are no solution, and the exercise has no test that would make them.
+  const interventions = (given.interventions ?? []).filter(
+    ({ by_test }, at) => !by_test || at < (test?.actions ?? 0),
+  );
+  const run = test ? withoutTest({ ...given, interventions }) : given;
+  const opening = test ?? openingOf(run);
   const [first] = run.interventions ?? [];
   const playedUs = first ? first.at_us - kind.moveUs : shownUs;
   const recording = opening ? withActionsAfter(opening, run) : withoutUnplayedMoves(run, playedUs);

@@ -1,6 +1,6 @@
 /**
  * A cluster that continues a story or a table of logs begins with the actions that reach that picture. They are
- * not the teacher's, so an exercise keeps all of them.
+ * not the teacher's, so an exercise keeps all of them. The same holds for the actions that a test has made so far.
  */
 import type { Recording } from "../../../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../../model/world/copies.js";
@@ -30,6 +30,13 @@ export function openingOf({ scenario, interventions = [] }: Recording): Opening 
   return ending && scenario.timing?.election_timeout_ticks_min === TABLE_TIMEOUT_TICKS
     ? { actions: start + TABLE_ENDING.length, endUs: ending.at_us + 1 }
     : undefined;
+}
+
+/** Returns the opening of a graded run, which ends at the teacher's first action, or else at the shown time. */
+export function openingOfTest({ interventions = [] }: Recording, shownUs: number): Opening {
+  const takenUs = interventions.find(({ by_test }) => !by_test)?.at_us ?? Math.round(shownUs);
+  const made = interventions.filter(({ by_test, at_us }) => by_test && at_us <= takenUs);
+  return { actions: made.length, endUs: Math.max(takenUs, (made.at(-1)?.at_us ?? -1) + 1) };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** “Make an exercise”: turns what the teacher has just done into a task for students, in a link, a tag or a file. */
 import { html, nothing } from "lit";
 import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import status from "../../../../../src/text/en/status.json" with { type: "json" };
 import { type GoalView, readLesson } from "../../../../pkg/raftarium.js";
 import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
@@ -171,7 +172,9 @@ export class RaftExerciseDialog extends Part {
         this.renderRoot.querySelector<HTMLElement>("[name=own_seed]")?.focus();
       },
     };
+    const hasTest = controller.run?.scenario.test !== undefined;
     return html`${this.#clearing()}${form}
+      ${hasTest ? html`<p>${status.score_stays}</p>` : nothing}
       <div class="verdict">
         <p role="alert">${problem}</p>
         <div role="status" aria-busy=${trial?.isRunning ?? false}>

@@ -163,12 +163,13 @@ export class RaftFlaws extends Part {
     const { controller } = this;
     if (controller.run) {
       const first = controller.run.scenario;
-      const shown = withShownSettings(first, view);
+      const shown = withShownSettings(controller.run, view);
       const others = (shown.rules ?? []).filter(
         (rule) => (typeof rule === "string" ? rule : rule.name) !== name,
       );
       // Timers that never expire suit only the recorded actions of a table, which a new cluster lacks.
-      const isScripted = first.timing.election_timeout_ticks_min >= FROZEN_TICKS;
+      const isScripted =
+        first.test === undefined && first.timing.election_timeout_ticks_min >= FROZEN_TICKS;
       const scenario = isScripted ? { replicas: first.replicas, flaw: shown.flaw } : shown;
       const refusal = restart(controller, {
         ...scenario,
