@@ -147,13 +147,18 @@ impl Shared {
     pub fn link(&self) -> Result<Address, LinkError> {
         self.validate()?;
         let mut shared = self.clone();
+        let has_test = self.recording.scenario.test.is_some();
+        if has_test {
+            // The digests of a test's many actions could double the link. That of the shown moment stays.
+            shared.recording.digests.clear();
+        }
         for left_out in [
             LeftOut::Nothing,
             LeftOut::OtherBranches,
             LeftOut::Interventions,
         ] {
             // Without its actions, a graded run would open as an idle cluster.
-            if left_out == LeftOut::Interventions && self.recording.scenario.test.is_some() {
+            if left_out == LeftOut::Interventions && has_test {
                 break;
             }
             shared.leave_out(left_out);

@@ -181,8 +181,8 @@ test("the site keeps a graded run through its link, a reload, Back and another s
   });
 
   await test.step("a changed run that fits into no link offers its file, and survives a reload", async () => {
-    await page.evaluate(() => location.assign("#course.crash-leader"));
-    await expect(status).toContainText("crash-leader, seed 1");
+    await page.evaluate(() => location.assign("#course.advanced-all"));
+    await expect(status).toContainText("advanced-all, seed 1");
     await goTo(cluster, 36_000_000);
     await call(cluster, (element) => element.apply({ heal_all: {} }));
     await expect(page).toHaveURL(/#laboratory$/);
@@ -193,7 +193,7 @@ test("the site keeps a graded run through its link, a reload, Back and another s
     await page.reload();
     await expectAt("no longer the graded run", 36_000_000);
     await press(cluster, "Back to the graded run");
-    await expect(page).toHaveURL(/#course\.crash-leader\./);
+    await expect(page).toHaveURL(/#course\.advanced-all\./);
   });
 
   await page.evaluate(() => location.assign("#course.crash-ledaer"));

@@ -52,7 +52,7 @@ const KINDS: Record<string, () => Promise<Traveller>> = {
     return await at(1_200_000, exerciseOf(teacher));
   },
   // Its actions do not fit into a link.
-  "a built-in test": () => at(16_000_000, "crash-leader"),
+  "a built-in test": () => at(16_000_000, "advanced-all"),
   "an own test": () => at(6_000_000, ownTest(), 4),
   "a test in which the reader has acted": async () => acted(await at(5_100_000, ownTest(), 4)),
 };
@@ -97,7 +97,7 @@ const WAYS: Record<string, (from: Traveller) => Promise<void>> = {
     const embedding = from.embeddings.withCaptions(Work.of(from.controller).draftFor(from.run));
     expect(from.embeddings.hasTest).toBe(from.kind.hasScore);
     if (embedding.isTooLarge) {
-      expect(from.kind.title).toBe("crash-leader");
+      expect(from.kind.title).toBe("advanced-all");
       return;
     }
     using to = await Traveller.embedded(embedding);
@@ -205,7 +205,11 @@ test("a built-in test has a short link and the manual's tag, with a seed only if
 test("a graded run that is too long for a link gets none, and its file is offered", async ({
   lab: _,
 }) => {
-  using from = acted(await at(36_000_000, "crash-leader"));
+  // These 3,058 actions fit only without their digests.
+  using shorter = acted(await at(36_000_000, "crash-leader"), { heal_all: {} });
+  expect(shorter.controller.sharing.address()?.whole).toBe(true);
+
+  using from = acted(await at(36_000_000, "advanced-all"), { heal_all: {} });
   await from.controller.sharing.copyLink();
   expect([from.carried, from.controller.state.statusLine?.kind]).toEqual([undefined, "no_link"]);
   using to = await Traveller.at(from.controller.sharing.source() ?? "");

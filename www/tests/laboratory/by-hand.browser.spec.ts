@@ -149,12 +149,13 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
     });
   }
 
-  await test.step("a tag has the panel by default only at the level all", async () => {
+  await test.step("a tag has the panel at every level, unless its own parts lack it", async () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.evaluate(() => {
       document.body.innerHTML = [
         'level="all"',
         'level="steps"',
+        'level="steps" parts="ring"',
         'level="steps" parts="ring network"',
       ]
         .map(
@@ -163,7 +164,7 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
         )
         .join("");
     });
-    for (const [at, count] of [1, 0, 1].entries()) {
+    for (const [at, count] of [1, 1, 0, 1].entries()) {
       const cluster = page.locator("raft-cluster").nth(at);
       await cluster.scrollIntoViewIfNeeded();
       await expect(cluster.getByText("Nothing happens by itself").first()).toBeVisible();
