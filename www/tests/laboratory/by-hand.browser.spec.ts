@@ -195,4 +195,6 @@ test("an embedded run by hand has its moves, in the guide after its last caption
   await buttonOf(cluster, "1>2").click();
   await buttonOf(cluster, "2>1").click();
   await expectMoves(cluster, 3);
+  await cluster.locator("raft-guide-network").getByRole("button", { name: "Undo" }).click();
+  await expectMoves(cluster, 2);
 });

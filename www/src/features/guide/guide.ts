@@ -289,7 +289,14 @@ export class Guide implements GuideListener {
   undo(): void {
     const { moves } = this.#attempt;
     this.resume();
-    this.#attempt.repeatAllButLast(moves);
+    if (this.#state?.lesson.steps[this.#state.at]?.task) {
+      this.#attempt.repeatAllButLast(moves);
+      return;
+    }
+    // Without a task, only a run by hand offers this, and no time passes between its moves.
+    for (const move of moves.slice(0, -1)) {
+      this.#controller.attempt(move.do);
+    }
   }
 
   /** Plays to a step's moment. */
