@@ -370,6 +370,12 @@ mod tests {
         table
     }
 
+    fn watched(line: &FileRuns) -> crate::GradedRun {
+        let scenario = line.watch().expect("it was run");
+        let grading = crate::Grading::new(scenario, None);
+        grading.expect("it can run").finish()
+    }
+
     #[test]
     fn each_file_has_a_line_for_each_choice_and_a_malformed_one_says_why() {
         let log = Choice {
@@ -444,11 +450,7 @@ mod tests {
             (progress.runs_done, progress.runs, progress.file),
             (4, 4, None)
         );
-        let recording = end.lines()[1]
-            .watch()
-            .expect("it was run")
-            .finish()
-            .recording;
+        let recording = watched(&end.lines()[1]).recording;
         recording.replay(1_000).expect("it can be watched");
     }
 
@@ -469,7 +471,7 @@ mod tests {
             (Standing::Failed, Some(failed))
         );
         assert!(row.remarks[0].starts_with(&format!("seed {failed}: ")));
-        let watched = line.watch().expect("it was run").finish();
+        let watched = watched(line);
         assert_eq!(watched.recording.seed, failed);
         assert_eq!(watched.row.standing, Standing::Failed);
     }
@@ -484,7 +486,7 @@ mod tests {
         let table = finished(table);
         assert_eq!(table.rows()[0].passed, "yes");
         assert_eq!(table.rows()[0].file, name);
-        let watched = table.lines()[0].watch().expect("it ran").finish();
+        let watched = watched(&table.lines()[0]);
         let title = watched.recording.scenario.title;
         assert!(title.ends_with("éend") && title.len() <= 256, "{title}");
     }
