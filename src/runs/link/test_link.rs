@@ -54,13 +54,17 @@ impl TestLink {
     /// Opens a link. It may name a test that does not exist, which [`scenario`](Self::scenario) reports.
     ///
     /// # Errors
-    /// If the text is no such link, or its seed, moment or view is damaged.
+    /// If the text is no such link, its seed, moment or view is damaged, or it has a further part.
     pub fn open(text: &str) -> Result<Self, LinkError> {
         let mut parts = parts_of(text).ok_or(LinkError::NotALink)?.split('.');
         let name = parts.next().unwrap_or_default().to_owned();
         let seed = parts.next().map(number).transpose()?;
         let moment = parts.next().map(moment).transpose()?;
         let view = parts.next().map(view).transpose()?.unwrap_or_default();
+        // A later version may add a part that changes the run, so it must not be ignored.
+        if parts.next().is_some() {
+            return Err(LinkError::Damaged);
+        }
         let shown = moment.map(|moment| LinkedMoment { moment, view });
         Ok(Self { name, seed, shown })
     }
@@ -176,7 +180,14 @@ mod tests {
 
     #[test]
     fn a_damaged_link_is_refused_and_other_texts_are_no_links() {
-        for rest in ["x", "9007199254740992", "1.30", "1.30-", "1.0-0.A"] {
+        for rest in [
+            "x",
+            "9007199254740992",
+            "1.30",
+            "1.30-",
+            "1.0-0.A",
+            "1.0-0.AgE.2",
+        ] {
             let opened = TestLink::open(&format!("#course.crash-leader.{rest}"));
             assert_eq!(opened, Err(LinkError::Damaged), "{rest}");
         }
