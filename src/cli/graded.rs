@@ -41,9 +41,10 @@ pub(super) fn add_actions(document: &mut Document, seed: Option<u64>) -> Result<
     if recording.scenario.test.is_some() && recording.is_untouched() {
         let seed = seed.unwrap_or(recording.seed);
         let graded = Grading::new(recording.scenario.clone(), Some(seed))?.finish();
+        // Another seed has other moments.
+        let is_same_seed = seed == recording.seed;
         *recording = Recording {
-            // Another seed has other moments.
-            shown: recording.shown.filter(|_| seed == recording.seed),
+            shown: if is_same_seed { recording.shown } else { None },
             ..graded.recording
         };
     }

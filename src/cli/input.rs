@@ -39,9 +39,10 @@ impl Input {
             rest: Box::new(io::empty()),
         };
         let name = argument.to_str().filter(|_| !argument.exists());
+        let takes_links = accepted.contains(&InputKind::RunLink);
+        let is_test = |name: &str| test_file::shipped().iter().any(|&(known, _)| known == name);
         let test = name
-            .filter(|name| test_file::shipped().iter().any(|(known, _)| known == name))
-            .filter(|_| accepted.contains(&InputKind::RunLink))
+            .filter(|name| takes_links && is_test(name))
             .map(|name| format!("#course.{name}"));
         let scenario = || Some(Shipped::by_name(name?)?.json());
         if let Some(text) = link(argument).or(test.as_deref()).or_else(scenario) {

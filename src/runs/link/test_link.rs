@@ -118,7 +118,8 @@ impl TestLink {
 
 /// Returns the part of a link after its prefix, without the punctuation that a mail or a chat has put after it.
 fn parts_of(text: &str) -> Option<&str> {
-    let (text, fragment) = (text.trim(), fragment(text));
+    let text = text.trim();
+    let fragment = fragment(text);
     // JSON and stories may quote a link, and a file may be named `course.json`.
     if text == fragment || text.starts_with(['{', '"']) || text.contains(char::is_whitespace) {
         return None;
