@@ -41,7 +41,7 @@ function exerciseOf(traveller: Traveller): string {
   return fileOf(basis, freshDraft(basis));
 }
 
-/** Each kind stands in the middle of its run. */
+/** Each kind is in the middle of its run. */
 const KINDS: Record<string, () => Promise<Traveller>> = {
   "a timed run": async () => acted(await at(1_000_000, { title: "Mine", seed: 4 })),
   "a captioned run": () => at(700_000, "failover"),

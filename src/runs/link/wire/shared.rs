@@ -136,7 +136,8 @@ pub(in crate::link) struct Line {
     /// For each intervention, 1 if it comes from the same press as the previous one, and otherwise 0. Empty
     /// if none does.
     pub(in crate::link) same_press: Column,
-    /// The same for the interventions that the scenario's test has made.
+    /// For each intervention, 1 if the scenario's test has made it, and otherwise 0. Empty if the test has
+    /// made none.
     pub(in crate::link) by_test: Column,
 }
 

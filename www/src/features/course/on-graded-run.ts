@@ -2,8 +2,8 @@
 import type { GradedRun, Moment, Recording } from "../../../pkg/raftarium.js";
 
 /**
- * Returns the saved run with the graded run as its first branch, or `undefined` if the actions that it marks as the
- * test's are others. A recording of a single branch may have only the test's actions before its reader's first one.
+ * Returns the saved run with the graded run as its first branch, or `undefined` if its marked actions differ from
+ * the test's. In a recording of a single branch, the test's actions may end at the reader's first action.
  */
 export function onGradedRun(saved: Recording, graded: GradedRun): Recording | undefined {
   const { interventions: done = [], digests = [], branches = [], name = "", end, shown } = saved;
