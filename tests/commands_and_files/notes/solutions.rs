@@ -3,6 +3,7 @@
 
 use std::process::Output;
 
+use base64ct::{Base64, Encoding as _};
 use serde_json::json;
 
 use super::live::adapt_in;
@@ -42,9 +43,14 @@ fn assert_refusal(said: &str, setting: &str) {
 #[test]
 fn the_copy_is_unchanged_unless_the_option_permits_a_solution() {
     let with_placeholder = EXERCISE.replacen('{', r#"{ "own_seed": {{ own }}, "#, 1);
+    let base64 = Base64::encode_string(EXERCISE.as_bytes());
+    let escaped = with_example().replace('"', "%22");
     for page in [
         inline(EXERCISE),
         inline(&with_example()),
+        inline(EXERCISE).replacen("scenario=", ":scenario=", 1),
+        tag(&format!("src='data:application/json;base64,{base64}'")),
+        tag(&format!("src='data:,{escaped}'")),
         inline(&with_placeholder),
         tag("src=sheet.json"),
         tag("src=/sheet.json"),

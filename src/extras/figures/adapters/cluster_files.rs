@@ -1,6 +1,6 @@
 //! Finds and checks the files that clusters name in `src`.
 //!
-//! A browser resolves that address within the published site, whose layout only mdBook and `VitePress` tell us. For
+//! A browser resolves that address within the published site, whose layout we know only in mdBook and `VitePress`. For
 //! any other site, we search the places from which generators publish files. That guess is checked, but never published.
 
 use std::io::Read as _;

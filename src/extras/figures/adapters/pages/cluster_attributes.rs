@@ -1,6 +1,8 @@
 //! Finds the attributes of `<raft-cluster>` that the element would refuse or ignore. In a browser,
 //! `www/src/app/element/mistakes.ts` warns of the same values.
 
+use base64ct::{Base64Unpadded, Encoding as _};
+use percent_encoding::percent_decode_str;
 use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
@@ -54,14 +56,28 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
     findings
 }
 
-/// True if the tag itself holds an exercise with a solution.
+/// True if the tag itself holds an exercise with a solution. Any attribute counts, because Vue writes `:scenario`.
 pub(super) fn has_solution(tag: &StartTag) -> bool {
-    let mut sources = ["scenario", "link"].into_iter();
-    sources.any(|name| {
-        tag.attributes
-            .get(name)
-            .is_some_and(|value| holds_solution(value))
+    tag.attributes.values().any(|value| {
+        let data = text_in_data_address(value);
+        holds_solution(data.as_deref().unwrap_or(value.as_str()))
     })
+}
+
+/// Returns the text in an address such as `data:application/json;base64,e30=`.
+fn text_in_data_address(address: &str) -> Option<String> {
+    let (header, data) = address.trim().split_once(',')?;
+    let header = header.to_ascii_lowercase();
+    if !header.starts_with("data:") {
+        return None;
+    }
+    let mut bytes: Vec<u8> = percent_decode_str(data).collect();
+    if header.ends_with("base64") {
+        // A browser ignores line breaks, and needs no padding.
+        bytes.retain(|byte| !byte.is_ascii_whitespace() && *byte != b'=');
+        bytes = Base64Unpadded::decode_vec(&String::from_utf8_lossy(&bytes)).ok()?;
+    }
+    Some(raftarium_input::decode_lossy(&bytes).into_owned())
 }
 
 pub(super) fn showing(tag: &StartTag) -> TagShowing {
