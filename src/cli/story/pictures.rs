@@ -1,5 +1,6 @@
 //! `raftarium story --out`: draws a story as one picture, or as a file for each slide.
 
+use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -11,7 +12,7 @@ use raftarium_figures::story::{
 use raftarium_sentence::Text;
 
 use super::super::CliError;
-use super::super::output::{Output, is_dash};
+use super::super::output::{Force, Output, is_dash};
 use super::super::picture::Choices;
 use super::Options;
 
@@ -143,13 +144,18 @@ fn write_slides(options: &Options, slides: &[Slide], out: &mut impl Write) -> Re
     for number in 1..=slides.len() {
         writeln!(out, "{}", numbered(file, number).display())?;
     }
-    let next = numbered(file, slides.len() + 1);
-    if next.exists() {
-        writeln!(
-            io::stderr(),
-            "warning: {} exists, but is not one of these slides",
-            next.display()
-        )?;
+    // The further slides of an earlier, longer deck may show answers.
+    let further = (slides.len() + 1..usize::MAX).map(|number| numbered(file, number));
+    for old in further.take_while(|old| old.exists()) {
+        let inputs = slice::from_ref(&options.file);
+        let is_unedited = Output::for_svg(Some(&old), inputs, Force::default()).is_ok();
+        if !is_unedited || fs::remove_file(&old).is_err() {
+            writeln!(
+                io::stderr(),
+                "warning: {} exists, but is not one of these slides",
+                old.display()
+            )?;
+        }
     }
     Ok(())
 }

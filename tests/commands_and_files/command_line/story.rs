@@ -146,6 +146,20 @@ fn slides_have_answers_only_on_request_too() {
 }
 
 #[test]
+fn a_shorter_deck_removes_the_unedited_slides_of_the_earlier_one() {
+    let story = format!("{TWO_STEPS}\nput x=2 at A\n> Third");
+    let (folder, _) = draw(&story, "s.svg --layout slide");
+    let path = |name| folder.path().join(name);
+    assert!(path("s-3.svg").exists());
+    std::fs::write(path("s-2.svg"), "my drawing").unwrap();
+    std::fs::write(path("a.txt"), "replicas: A B\nA wins").unwrap();
+    let arguments = ["story", "a.txt", "--out", "s.svg", "--layout", "slide"];
+    let output = crate::program::raftarium_in(folder.path(), &arguments);
+    assert!(stderr(&output).contains("s-2.svg"));
+    assert!(path("s-2.svg").exists() && !path("s-3.svg").exists());
+}
+
+#[test]
 fn the_json_lists_a_harm_that_breaks_no_property() {
     let text = "bug: ignores-higher-term\nreplicas: A B C\nA wins\nB wins with C\nA -> B";
     let story = file("harmed.story", text);

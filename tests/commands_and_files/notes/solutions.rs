@@ -51,6 +51,7 @@ fn the_copy_is_unchanged_unless_the_option_permits_a_solution() {
         inline(EXERCISE).replacen("scenario=", ":scenario=", 1),
         tag(&format!("src='data:application/json;base64,{base64}'")),
         tag(&format!("src='data:,{escaped}'")),
+        format!("<raft-cluster scenario={{{EXERCISE}}} />\n"),
         inline(&with_placeholder),
         tag("src=sheet.json"),
         tag("src=/sheet.json"),

@@ -51,9 +51,10 @@ pub(super) fn holds_solution(text: &str) -> bool {
     if let Ok(lesson) = Lesson::read(text) {
         return lesson != lesson.without_solutions();
     }
-    // A generator may still have to fill in a part of the JSON.
-    let printed: String = text.split_whitespace().collect();
-    let lists = [r#""solution":[{"#, r#""example":[{"#];
+    // A generator may still have to fill in a part of the JSON, and an object in JavaScript needs no quotes.
+    let mut printed: String = text.split_whitespace().collect();
+    printed.retain(|letter| letter != '"');
+    let lists = ["solution:[{", "example:[{"];
     lists.iter().any(|list| printed.contains(list))
 }
 

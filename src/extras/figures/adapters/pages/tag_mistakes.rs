@@ -8,6 +8,7 @@ use super::html_tokens::{HtmlKind, StartTag, tokens};
 use super::page::{LineIndex, NotesPage};
 use super::tags::{CLUSTER, NAMES, html_of, may_have_tag};
 use crate::adapters::cluster_figure::{TagFinding, TagShowing};
+use crate::adapters::solutions::holds_solution;
 
 /// The language in which a page's tags are read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -48,6 +49,11 @@ pub(crate) fn check_page(page: &NotesPage, syntax: TagSyntax) -> CheckedTags {
         return CheckedTags::default();
     }
     let mut checked = check_html(&html_of(page), syntax);
+    checked
+        .solution_lines
+        .extend(expression_solution_lines(&page.text));
+    checked.solution_lines.sort_unstable();
+    checked.solution_lines.dedup();
     // An unclosed story or table has its own error. It takes the rest of the page, and so is the last block.
     if let Some(block) = page.blocks.last()
         && block.error.is_some()
@@ -56,6 +62,27 @@ pub(crate) fn check_page(page: &NotesPage, syntax: TagSyntax) -> CheckedTags {
         checked.mistakes.retain(|it| Some(it.line) != line);
     }
     checked
+}
+
+/// Returns the lines of the clusters whose solution is in an expression, as in MDX. Such a tag is no valid HTML.
+fn expression_solution_lines(text: &str) -> Vec<usize> {
+    let index = LineIndex::of(text);
+    let starts: Vec<usize> = text
+        .match_indices("<raft-cluster")
+        .map(|(at, _)| at)
+        .collect();
+    let ends = starts.iter().copied().skip(1).chain([text.len()]);
+    let mut lines = Vec::new();
+    for (&start, end) in starts.iter().zip(ends) {
+        let mut tag = &text[start..end];
+        for closing in ["/>", "</raft-cluster"] {
+            tag = tag.split_once(closing).map_or(tag, |(before, _)| before);
+        }
+        if tag.contains("scenario={") && holds_solution(tag) {
+            lines.push(index.line_at(start));
+        }
+    }
+    lines
 }
 
 pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
