@@ -239,9 +239,9 @@ export const COMMANDS = {
   undo: {
     ...named("undo"),
     enabled: ({ run, frame }) =>
-      Boolean(
-        run?.interventionsUntil(run.timekeeping.undoneEvents(frame?.view.events ?? 0)).length,
-      ),
+      run
+        ?.interventionsUntil(run.timekeeping.undoneEvents(frame?.view.events ?? 0))
+        .some(({ by_test }) => !by_test) ?? false,
     run: (controller) => controller.undo(),
   },
   inspectCluster: {

@@ -1,10 +1,13 @@
 //! Finds the attributes of `<raft-cluster>` that the element would refuse or ignore. In a browser,
 //! `www/src/app/element/mistakes.ts` warns of the same values.
 
+use base64ct::{Base64Unpadded, Encoding as _};
+use percent_encoding::percent_decode_str;
 use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
 use raftarium_runs::findings::misplaced_field;
+use raftarium_runs::link::TestLink;
 use raftarium_runs::test_file;
 use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
 
@@ -38,9 +41,6 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
             continue;
         }
         match name.as_str() {
-            "scenario" | "link" if is_built_in_test(value) => {
-                findings.extend(score_error(value, tag).map(TagFinding::invalid));
-            }
             "scenario" => findings.extend(scenario_findings(value, showing(tag))),
             "link" => findings.extend(link_findings(value, showing(tag))),
             _ => findings.extend(allowed_instead(name, value).map(|allowed| {
@@ -54,14 +54,28 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
     findings
 }
 
-/// True if the tag itself holds an exercise with a solution.
+/// True if the tag itself holds an exercise with a solution. Any attribute counts, because Vue writes `:scenario`.
 pub(super) fn has_solution(tag: &StartTag) -> bool {
-    let mut sources = ["scenario", "link"].into_iter();
-    sources.any(|name| {
-        tag.attributes
-            .get(name)
-            .is_some_and(|value| holds_solution(value))
+    tag.attributes.values().any(|value| {
+        let data = text_in_data_address(value);
+        holds_solution(data.as_deref().unwrap_or(value.as_str()))
     })
+}
+
+/// Returns the text in an address such as `data:application/json;base64,e30=`.
+fn text_in_data_address(address: &str) -> Option<String> {
+    let (header, data) = address.trim().split_once(',')?;
+    let header = header.to_ascii_lowercase();
+    if !header.starts_with("data:") {
+        return None;
+    }
+    let mut bytes: Vec<u8> = percent_decode_str(data).collect();
+    if header.ends_with("base64") {
+        // A browser ignores line breaks, and needs no padding.
+        bytes.retain(|byte| !byte.is_ascii_whitespace() && *byte != b'=');
+        bytes = Base64Unpadded::decode_vec(&String::from_utf8_lossy(&bytes)).ok()?;
+    }
+    Some(raftarium_input::decode_lossy(&bytes).into_owned())
 }
 
 pub(super) fn showing(tag: &StartTag) -> TagShowing {
@@ -166,7 +180,9 @@ fn scenario_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
 }
 
 fn name_error(value: &str) -> Option<String> {
-    if Shipped::by_name(value).is_some() || is_lesson(value.trim()) {
+    let tests = test_file::shipped().iter().map(|&(name, _)| name);
+    let is_test = tests.clone().any(|name| name == value.trim());
+    if Shipped::by_name(value).is_some() || is_test || is_lesson(value.trim()) {
         return None;
     }
     let name = echo(value);
@@ -176,32 +192,12 @@ fn name_error(value: &str) -> Option<String> {
         ));
     }
     let all = shipped().iter().chain(demonstrations());
-    let known: Vec<&str> = all.map(|scenario| scenario.name).collect();
+    let known: Vec<&str> = all.map(|scenario| scenario.name).chain(tests).collect();
     let advice = match nearest(value, &known) {
         Some(meant) => format!("Did you mean `{meant}`?"),
         None => "The site's “Embed” writes the tag for any scenario.".into(),
     };
     Some(format!("There is no scenario `{name}`. {advice}"))
-}
-
-fn is_built_in_test(value: &str) -> bool {
-    let value = value.trim();
-    let name = value.split_once("#course.").map_or(value, |(_, name)| name);
-    test_file::shipped().iter().any(|(known, _)| *known == name)
-}
-
-/// Returns the error for a built-in test in a tag that lacks the part `score`.
-fn score_error(test: &str, tag: &StartTag) -> Option<String> {
-    let parts = tag.attributes.get("parts");
-    // A generator may fill in the parts.
-    let may_have_score = parts.is_some_and(|parts| {
-        parts.to_lowercase().contains("score") || parts.contains(['{', '$', '<'])
-    });
-    (!may_have_score).then(|| {
-        format!(
-            "`{test}` is a built-in test, which needs the part `score` in the attribute `parts`."
-        )
-    })
 }
 
 fn is_link(value: &str) -> bool {
@@ -213,16 +209,23 @@ fn link_findings(value: &str, showing: TagShowing) -> Vec<TagFinding> {
     if fragment(value).starts_with("learn.") {
         return Vec::new();
     }
-    let checked = if is_link(value) {
+    let checked = if TestLink::is_one(value) {
+        check_test_link(value).map(|()| Vec::new())
+    } else if is_link(value) {
         cluster_figure::check(value, showing).map_err(|error| error.fault)
     } else {
-        Err("it has no `#run.`, `#exercise.` or `#learn.`".into())
+        Err("it has no `#run.`, `#exercise.`, `#course.` or `#learn.`".into())
     };
     checked.unwrap_or_else(|reason| {
         vec![TagFinding::invalid(format!(
             "The link can't be opened: {reason}."
         ))]
     })
+}
+
+fn check_test_link(value: &str) -> Result<(), String> {
+    let link = TestLink::open(value).map_err(|error| error.to_string())?;
+    link.scenario().map(drop).map_err(|error| error.fault)
 }
 
 /// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.
