@@ -30,6 +30,8 @@ export const nodes = new Map();
 export const cutOff = new Set();
 /** The messages in the network, for drawing. @type {Set<NodeMessageView & { sentAt: number }>} */
 export const inFlight = new Set();
+/** The size in bytes of the latest message that has arrived. */
+export let carriedBytes = 0;
 
 const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -114,6 +116,7 @@ async function send(from, to, bytes) {
   inFlight.delete(message);
   const node = nodes.get(to);
   if (!node || !isLinked(from, to)) return;
+  carriedBytes = bytes.length;
   node.receive(bytes);
   flush(to, node);
 }
@@ -184,8 +187,7 @@ function openDatabase() {
   return resultOf(request);
 }
 
-/** @param {number} id */
-function load(id) {
+function load(/** @type {number} */ id) {
   return database ? transact(`${id}`, (disk) => disk.getAll()) : (memory.get(id) ?? []);
 }
 

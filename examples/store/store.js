@@ -50,6 +50,7 @@ async function request(type) {
 
 function showFrame() {
   draw(sessionStorage.getItem(LAST_KEY));
+  show("#carried", driver.carriedBytes ? `${driver.carriedBytes} bytes` : "none yet");
   for (const id of IDS) {
     show(`#power-${id}`, `${nodes.has(id) ? "Crash" : "Restart"} R${id}`);
     show(`#link-${id}`, `${cutOff.has(id) ? "Connect" : "Cut off"} R${id}`);

@@ -64,6 +64,23 @@ async function replaceEntry(page: Page, laterKeys: string): Promise<void> {
 test("the example's picture shows the logs, the stores and the messages", async ({ page }) => {
   await openExample(page);
 
+  await test.step("the page shows the size of the latest message that has arrived", async () => {
+    const size = await page.evaluate(async () => {
+      const { Node } = await import(new URL("../../raftarium-node.js", location.href).href);
+      const { receive } = Node.prototype;
+      const driver = await import(`${location.href}driver.js`);
+      return new Promise<number[]>((resolve) => {
+        Node.prototype.receive = function (bytes: Uint8Array) {
+          Node.prototype.receive = receive;
+          receive.call(this, bytes);
+          resolve([bytes.length, driver.carriedBytes]);
+        };
+      });
+    });
+    expect(size[1]).toBe(size[0]);
+    await expect(page.locator("#carried")).toHaveText(/^[1-9]\d* bytes$/);
+  });
+
   await test.step("a put at a cut-off leader is replaced", () => replaceEntry(page, ""));
 
   await test.step("every store shows the key last used, until the visitor starts afresh", async () => {
