@@ -1,14 +1,17 @@
 // Regenerates the pictures of the README and the manual from the built page:
-// `cargo xtask pictures`. `node docs/pictures.mjs NAME…` makes only the named pictures.
+// `cargo xtask pictures`. `node docs/pictures.mjs NAME…` makes only the named pictures. The name `gallery`
+// stands for the gallery's thumbnails, which also work with `RAFTARIUM_SITE=www/dist-dev`.
 //
 // The pictures are lossless WebP, which needs a third of the bytes of a PNG and keeps small text
 // sharp.
 
 import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { DIST, launch, serve } from "../benches/browser.mjs";
+import { drawThumbnails } from "./thumbnails.mjs";
 
 const sharp = createRequire(new URL("../www/package.json", import.meta.url))("sharp");
 
@@ -35,11 +38,16 @@ const PICTURES = {
   figures: { schemes: ["light"], show: showFigures },
 };
 
-const { server, url } = await serve(DIST);
+const isWanted = (name) => process.argv.length <= 2 || process.argv.includes(name);
+
+const { server, url } = await serve(resolve(process.env.RAFTARIUM_SITE ?? DIST));
 const browser = await launch();
 try {
+  if (isWanted("gallery")) {
+    await drawThumbnails(browser, url, sharp);
+  }
   for (const [name, { schemes, show, film }] of Object.entries(PICTURES)) {
-    if (process.argv.length > 2 && !process.argv.includes(name)) {
+    if (!isWanted(name)) {
       continue;
     }
     for (const colorScheme of schemes) {

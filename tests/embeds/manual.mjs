@@ -56,7 +56,9 @@ function writeChapters(site) {
     `<!doctype html><meta charset="utf-8">${head}${figures.join("<p>A paragraph.</p>")}<h2 id="last">The last section</h2><p style="height: 200vh"></p>`;
   const late = '<script>onload = () => setTimeout(() => import("./raftarium-light.js"), 100)</script>';
   const early = '<script type="module" src="raftarium-light.js"></script><body style="max-width: 750px">';
-  writeFileSync(join(site, "with-rule.html"), chapter(`<style>${rule}</style>${late}`, TAGS));
+  // The rule reserves no room for a score, whose height depends on how its figures wrap.
+  const reserved = TAGS.filter((tag) => !/parts="[^"]*score/.test(tag));
+  writeFileSync(join(site, "with-rule.html"), chapter(`<style>${rule}</style>${late}`, reserved));
   writeFileSync(join(site, "without-rule.html"), chapter(early, Array(3).fill('<raft-cluster scenario="failover" level="steps" paused></raft-cluster>')));
   writeFileSync(join(site, "window.html"), '<!doctype html><body style="margin: 0">');
 }
@@ -156,5 +158,26 @@ export async function keepsArrowKeys(browser, address) {
   assert.equal(await turnsAfter(figure.getByRole("button", { name: "Step forward" })), 0, "a figure");
   assert.equal(await turnsAfter(page.locator("pre code").first()), 0, "a code block");
   assert.equal(await turnsAfter(page.locator("main a").first()), 1, "the text");
+  await page.close();
+}
+
+export async function galleryLeadsToFiguresAndSite(browser, address) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+  await page.goto(`${address}docs/gallery.html`);
+  const broken = await page.locator(".thumbnails a").evaluateAll((links) =>
+    links.filter((link) => !document.getElementById(link.hash.slice(1)) || !link.querySelector("img").naturalWidth).map(({ hash }) => hash),
+  );
+  assert.deepEqual(broken, [], "these thumbnails lack their picture or their section");
+  await page.getByRole("link", { name: "A test with its score" }).and(page.locator(".thumbnails a")).click();
+  const test = page.locator("raft-cluster").last();
+  await test.getByRole("region", { name: "Score" }).waitFor();
+  await test.getByText("Preview:").waitFor();
+  const replicas = await test.evaluate(({ controller }) => controller.shown.frame.view.replicas);
+  const states = replicas.map(({ role, status }) => (status === "crashed" ? status : role));
+  assert.deepEqual(states.filter((state) => state !== "follower").sort(), ["crashed", "leader"], "the test's poster");
+  for (const name of ["Raftarium", "Laboratory"]) {
+    const link = page.getByRole("banner").getByRole("link", { name, exact: true });
+    assert.equal(await link.evaluate(({ href }) => href), `${address}#laboratory`);
+  }
   await page.close();
 }

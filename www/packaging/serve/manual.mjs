@@ -18,6 +18,7 @@ const STYLE = `
   pre, table { display: block; overflow-x: auto; }
   table { border-collapse: collapse; }
   th, td { padding: 0.25rem 0.6rem; border: 1px solid #8886; }
+  .thumbnails { display: grid; grid-template-columns: repeat(auto-fill, 150px); gap: 0.75rem; font-size: 0.8rem; }
   img { max-width: 100%; }`;
 
 /**

@@ -37,18 +37,21 @@ export interface Stop {
   readonly parts: StageParts;
 }
 
-/** Returns the tags of some pages that name a scenario. Equal tags count once. */
+/** Returns the tags of some pages that name a scenario, and not a test with its score. Equal tags count once. */
 export function tagsIn(...pages: string[]): Tag[] {
   const texts = pages.map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url)));
-  return [...new Set(texts.join().match(/(?<=<raft-cluster [^>]*)scenario=[^>]+/g))].map((tag) => {
-    const value = (attribute: string) => new RegExp(`${attribute}="(.*?)"`).exec(tag)?.[1];
-    return {
-      name: value("scenario") ?? "",
-      // A figure that plays by itself shows no poster.
-      posterUs: tag.includes(" paused") ? posterUsIn(value("data-poster")) : undefined,
-      parts: stageParts(partsIn(value("parts"), "steps"), layoutIn(value("layout")) ?? "ring"),
-    };
-  });
+  const tags = new Set(texts.join().match(/(?<=<raft-cluster [^>]*)scenario=[^>]+/g));
+  return [...tags]
+    .filter((tag) => !/\bscore\b/.test(tag))
+    .map((tag) => {
+      const value = (attribute: string) => new RegExp(`${attribute}="(.*?)"`).exec(tag)?.[1];
+      return {
+        name: value("scenario") ?? "",
+        // A figure that plays by itself shows no poster.
+        posterUs: tag.includes(" paused") ? posterUsIn(value("data-poster")) : undefined,
+        parts: stageParts(partsIn(value("parts"), "steps"), layoutIn(value("layout")) ?? "ring"),
+      };
+    });
 }
 
 /** Opens a figure without playing it, and returns its poster. */

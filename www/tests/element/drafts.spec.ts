@@ -1,6 +1,5 @@
 /** An author's captions outlast changes to the run. These tests need no browser. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/embed.json" with { type: "json" };
 import { type Action, readLesson, type Step } from "../../pkg/raftarium.js";
@@ -14,6 +13,7 @@ import { COMMANDS } from "../../src/model/commands.js";
 import { FIRST_SCENARIO } from "../../src/model/state/state.js";
 import { goOn, inCopy } from "../../src/model/world/copies.js";
 import { FIRST_SPEED } from "../../src/model/world/speed.js";
+import { GALLERY } from "../drawing/stops.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
 import { put } from "../lessons/learner.js";
 import { EVERY_CASE, seeds } from "../wide.js";
@@ -297,8 +297,7 @@ function stopsOf(author: Author, count: number): number[] {
 test("a gallery's caption rests on the picture that it has in the gallery", {
   tag: "@wide",
 }, () => {
-  const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
-  const names = new Set(gallery.match(/(?<=scenario=")[\w-]+/g));
+  const names = new Set(GALLERY.map(({ name }) => name));
   expect(names.size).toBeGreaterThan(10);
   for (const name of [...names].filter((_, at) => EVERY_CASE || at % 4 === 0)) {
     const author = new Author(name);

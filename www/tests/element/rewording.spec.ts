@@ -15,9 +15,10 @@ const PARTITION = { scenario: "partition", level: "steps", poster: "0.345", paus
 
 measureWithoutCanvas();
 
+/** Leaves out the test with its score, which has no captions. */
 function galleryTags(): Attributes[] {
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
-  return [...new Set(gallery.match(/<raft-cluster [^>]+/g))].map((tag) =>
+  return [...new Set(gallery.match(/<raft-cluster (?![^>]*score)[^>]+/g))].map((tag) =>
     Object.fromEntries(
       [...tag.matchAll(/ (?:data-)?(\w+)(?:="(.*?)")?/g)].map(([, name, value = ""]) => [
         name,

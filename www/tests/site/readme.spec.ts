@@ -1,5 +1,5 @@
 /** The tags and the files that a README or the manual gives a host's page. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { languageFile } from "../../packaging/languages/plugin.mjs";
 import { expect, test } from "../cluster.js";
 
@@ -13,6 +13,24 @@ test("each cluster that a README or the manual recommends has text for a missing
     .flatMap((code) => code.match(/<raft-cluster [^`]*?<\/raft-cluster>/g) ?? []);
   expect(tags).not.toEqual([]);
   expect(tags.filter((tag) => !tag.includes("<p>"))).toEqual([]);
+});
+
+test("each figure of the gallery has a small thumbnail in both schemes, which links to its section", () => {
+  const manual = new URL("../../../docs/src/", import.meta.url);
+  const gallery = readFileSync(new URL("gallery.md", manual), "utf8");
+  const links = [...gallery.matchAll(/^<a href="#(.*?)"><picture>(.*)<\/picture>(.*)<\/a>$/gm)];
+  const advice = "`cargo xtask pictures` draws and lists the thumbnails";
+  expect(
+    links.map(([, , , title]) => title),
+    advice,
+  ).toEqual(gallery.match(/(?<=^### ).*/gm));
+  for (const [, anchor, picture = ""] of links) {
+    const files = ["dark", "light"].map((scheme) => `pictures/gallery/${anchor}-${scheme}.webp`);
+    expect(picture.match(/pictures[^"]+/g)).toEqual(files);
+    for (const file of files) {
+      expect(statSync(new URL(file, manual)).size, file).toBeLessThan(10_000);
+    }
+  }
 });
 
 test("the other scripts and styles for a host's page name their encoding, or are ASCII", () => {

@@ -39,7 +39,7 @@ test("every scenario that ships runs", ({ lab }) => {
 test("the menu leads with the gallery's figures, and has every successor", ({ lab }) => {
   const { shipped } = lab.controller.state;
   const gallery = readFileSync(new URL("../../../docs/src/gallery.md", import.meta.url), "utf8");
-  const tags = [...gallery.matchAll(/<raft-cluster scenario="([^"]+)" level="steps"/g)];
+  const tags = [...gallery.matchAll(/<raft-cluster scenario="([^"]+)" level="steps"(?!.*score)/g)];
   const chapters = chaptersOf(shipped);
   const namesIn = ({ scenarios }: Chapter) => scenarios.map(({ name }) => name);
   const figures = chapters.filter(({ section }) => section === "main").flatMap(namesIn);
