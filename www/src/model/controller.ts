@@ -144,9 +144,9 @@ export class Controller extends Store {
     return this.run?.scenario.by_hand ? undefined : usual;
   }
 
-  /** True if a panel stands beside the stage, so that the timeline needs the room of other controls. @internal */
+  /** True if the panel of a run by hand stands beside the row with the time, which then has less room. */
   get hasPanelBeside(): boolean {
-    return this.state.panel !== "closed" || Boolean(this.run?.scenario.by_hand);
+    return Boolean(this.run?.scenario.by_hand);
   }
 
   // --- time ---

@@ -5,7 +5,7 @@ import type { Locator, Page } from "@playwright/test";
 import words from "../../../src/text/en/page.json" with { type: "json" };
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test, view } from "../cluster.js";
-import { showTab, use } from "../menus.mjs";
+import { openMenu, showTab, use } from "../menus.mjs";
 import { pinned } from "./pinned.js";
 import { expectFigures, press } from "./strip.js";
 
@@ -13,6 +13,7 @@ async function toTable(page: Page): Promise<void> {
   // A phone has the first link in its menu.
   await page.getByLabel("Settings of the page").click();
   await page.getByRole("link", { name: "For teachers" }).click();
+  await expect(page.locator('raft-teachers a[href="examples/store/"]')).toBeVisible();
   await page.getByRole("link", { name: "CS3700's test files" }).click();
 }
 
@@ -125,6 +126,22 @@ test("the table runs dropped files", async ({ page, complaints }) => {
 
 test("the table runs the built-in files", async ({ page }) => {
   const { cluster, course } = await openCourse(page);
+
+  await test.step("the built-in tests are listed before anything is run, and each opens with its score", async () => {
+    await expect(course.getByRole("link")).toHaveCount(16);
+    await course.getByRole("link", { name: "simple-reads" }).click();
+    await expect(cluster.getByRole("region", { name: "Score" })).toContainText("simple-reads");
+  });
+
+  await test.step("the scenario menu finds a test, and leads to the separate nodes", async () => {
+    const menu = await openMenu(cluster, "Scenario:");
+    await expect(menu.getByRole("link")).toHaveAttribute("href", "examples/store/");
+    await menu.getByRole("searchbox").fill("CS3700 writes");
+    await page.keyboard.press("Enter");
+    await expect(cluster.getByRole("region", { name: "Score" })).toContainText("simple-writes");
+    await expect(page).toHaveURL(/#course\.simple-writes$/);
+    await toTable(page);
+  });
 
   await test.step("a table can be stopped, and the cluster does not mind", async () => {
     await course.getByRole("spinbutton", { name: "Runs per file" }).fill("100");

@@ -72,9 +72,8 @@ test("a failover takes a press for each sentence, also after “Skip”", ({ lab
 
 test("a put at a stale leader and its repair take at most 30 presses", ({ lab }) => {
   begin(lab);
-  const form = lab.form(() => "1");
   lab.apply({ isolate: { replica: 2 } });
-  form.putHere(2);
+  void lab.controller.requests.submit(PUT, { target: 2 });
   lab.drawFrame();
   const stale = pressUntil(lab, "answer");
   lab.apply({ heal_all: {} });

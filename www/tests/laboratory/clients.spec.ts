@@ -1,9 +1,11 @@
 /** The user's client knows only what it has heard, one press is one action, and each client shows its own answer. */
 import { readFileSync } from "node:fs";
-import type { Notice, Operation } from "../../pkg/raftarium.js";
+import formWords from "../../../src/text/en/form.json" with { type: "json" };
+import type { Action, Notice, Operation } from "../../pkg/raftarium.js";
 import { branchNameOf } from "../../src/base/text/branches.js";
 import { actionIn } from "../../src/base/text/events/journal.js";
-import { requestState } from "../../src/cluster/controls/request-state.js";
+import { say } from "../../src/base/text/say.js";
+import { minorityHint, requestState } from "../../src/cluster/controls/request-state.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { COMMANDS } from "../../src/model/commands.js";
 import { sceneNow } from "../../src/model/describe/simulated.js";
@@ -58,12 +60,12 @@ for (const fault of ["crash", "isolate"] as const) {
     const replica = begin(lab);
     const first = follow(lab, put(1));
     expect(first.told).toEqual(["request", "redirect", "request", ...AT_LEADER]);
-    expect(first.ms).toBeLessThanOrEqual(17_000);
+    expect(first.ms).toBeLessThanOrEqual(14_000);
     lab.apply(fault === "crash" ? { crash: { replica } } : { isolate: { replica } });
     read(lab);
     const { told, ms } = follow(lab, GET);
     expect(told.slice(0, 2)).toEqual([fault === "crash" ? "to_down" : "to_deposed", "retry"]);
-    expect(ms).toBeLessThanOrEqual(22_000);
+    expect(ms).toBeLessThanOrEqual(17_000);
     expect(lab.answer).toBe("Answer: x = 1");
     expect(requestState(lab.controller.state)?.took).toMatch(/^in 5\d\d\sms$/);
     // The answer to a get names no leader, but a redirect has.
@@ -176,6 +178,69 @@ test("a deposed leader does not confirm a put that its successor has committed",
   expect(cards(lab)[4]).toBe("✕n=1notconfirmed");
 });
 
+test("“Put here” leaves a put on the minority's side, and the user's client stays free", ({
+  lab,
+}) => {
+  const form = lab.form(() => "9");
+  const hint = () => minorityHint(lab.controller.state);
+  lab.goTo(500_000);
+  lab.submit(put(1));
+  wait(lab, 100_000);
+  expect(hint()).toBeUndefined();
+  lab.apply({ partition: { groups: [[1, 2]] } });
+  expect(hint()).toBe(say(formWords.hint_minority, { replica: "R2" }));
+  form.putHere(2);
+  expect(lab.controller.state.status).toContain("R2 lacks a majority");
+  wait(lab, 3_000_000);
+  lab.submit(put(2));
+  wait(lab, 3_000_000);
+  expect([lab.simulation.logCommands(2, 3, 1), lab.answer]).toEqual([["x=9"], "Saved x = 2"]);
+  lab.apply({ heal_all: {} });
+  wait(lab, 3_000_000);
+  expect(lab.stores).toEqual(Array(5).fill({ x: "2" }));
+  expect([lab.simulation.logCommands(2, 1, 9).includes("x=9"), hint()]).toEqual([false, undefined]);
+});
+
+test("“Put here” takes a further client only at a leader that the picture marks, and in no exercise", ({
+  lab,
+}) => {
+  const form = lab.form(() => "9");
+  const crashes = [1, 3, 4].map((replica) => ({ crash: { replica } }));
+  const deaf = [1, 3, 4].map((from) => ({ cut: { from, to: 2, both: false } }));
+  const isolate = { isolate: { replica: 2 } };
+  const isFurtherAfter = (faults: Action[], press: () => void) => {
+    begin(lab);
+    for (const fault of faults) {
+      lab.apply(fault);
+    }
+    press();
+    return Boolean(Object(actions(lab).at(-1)?.action).request.new_client);
+  };
+  const cases = [[isolate], deaf, crashes, [{ isolate: { replica: 1 } }], []];
+  const atLeader = cases.map((faults) => isFurtherAfter(faults, () => form.putHere(2)));
+  expect(atLeader).toEqual([true, true, false, false, false]);
+  expect(isFurtherAfter([{ isolate: { replica: 1 } }], () => form.putHere(1))).toBe(false);
+  const request = { operation: put(9) };
+  expect(isFurtherAfter([isolate], () => lab.controller.requests.sendAt(2, { request }))).toBe(
+    false,
+  );
+});
+
+test("the form and “Replay” end with the user's own answer, after a further client's", ({
+  lab,
+}) => {
+  begin(lab);
+  lab.tellLeader();
+  lab.apply({ isolate: { replica: 2 } });
+  lab.submit(put(2));
+  lab.playUntil(() => lab.view.leader !== 2);
+  lab.form(() => "3").putHere(lab.view.leader ?? 0);
+  wait(lab, 3_000_000);
+  expect([cards(lab), lab.answer]).toEqual([{ 1: "✓x=2saved", 4: "✓x=3saved" }, "Saved x = 2"]);
+  lab.controller.narrator.startReplay();
+  expect(read(lab, "request").at(-1)?.fact).toMatchObject({ operation: put(2) });
+});
+
 /** Returns the pattern of a client's card, and of the form if that shows the client, by the notices alone. */
 function truthOf(notices: readonly Notice[], id: number) {
   const sent = notices
@@ -262,7 +327,11 @@ test("each random press is one action, and each card and the form show the lates
         [1, ...senders].map((id) => [id, truthOf(notices, id).card]),
       );
       expect(cards(lab), trail).toEqual(expected);
-      const shown = truthOf(notices, 1).isWaiting ? 1 : (senders.at(-1) ?? 1);
+      const sinceRequest = notices.slice(
+        notices.findLastIndex((it) => "request" in Object(actionIn(it))),
+      );
+      const isOwn = truthOf(notices, 1).isWaiting || endingIn(sinceRequest, 1);
+      const shown = isOwn ? 1 : (senders.at(-1) ?? 1);
       expect(lab.answer.replaceAll(/\s/g, ""), trail).toMatch(truthOf(notices, shown).form);
       for (const id of senders.filter((id) => id > 1)) {
         seen.add(expected[id]?.[0]);

@@ -209,7 +209,7 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
     `fault still_travels unanswered ${ELECTION} inherited retry entry_again replies repeat answer`,
   );
   const again = () => textIn(lab.render(RaftNarrationPanel));
-  expect(again()).toContain("No answer from R2, so you ask R3.");
+  expect(again()).toContain("R2 doesn't answer, so you ask R3.");
   const why = (index: number) =>
     worded(lab.simulation.explain({ entry: { replica: 3, index } })?.answer ?? "");
   expect(why(2)).toContain("applied");

@@ -1,5 +1,5 @@
 /** The one rule by which time waits, and the sentences that a run gets however it is played. */
-import type { Action } from "../../pkg/raftarium.js";
+import type { Action, ReadMode } from "../../pkg/raftarium.js";
 import { COMMANDS } from "../../src/model/commands.js";
 import { captionsAt } from "../../src/model/state/captions.js";
 import { FIRST_SPEED } from "../../src/model/world/speed.js";
@@ -24,12 +24,12 @@ function begin(lab: Laboratory, scenario = "first-election", us = 500_000): void
 }
 
 /** Plays, and returns the seconds of wall time until a condition holds. */
-function secondsUntil(lab: Laboratory, holds: () => unknown): number {
+function secondsUntil(lab: Laboratory, holds: () => unknown, frameMs = 40): number {
   const { platform } = lab.controller;
   const startMs = platform.nowMs();
   lab.controller.play();
   while (!holds() && platform.nowMs() < startMs + 60_000) {
-    lab.drawFrame(40);
+    lab.drawFrame(frameMs);
   }
   return (platform.nowMs() - startMs) / 1000;
 }
@@ -239,7 +239,71 @@ test("the opening has its leader in about 12 s, and answers an early put in abou
   }
 });
 
-test("only the first put and the first get are told in full, and each note comes once", ({
+test("a put, the leader's crash and a get take 41 s at most, of which the put has 13 and the get 15", ({
+  lab,
+}) => {
+  const isDone = () => !lab.controller.narrator.queue;
+  // Each sentence ends with a frame, so the times need a screen's frames.
+  const timeOf = (holds: () => unknown) => secondsUntil(lab, holds, 1000 / 60);
+  const isAnswered = () => !lab.controller.session.awaited;
+  begin(lab);
+  lab.submit(PUT);
+  const put = timeOf(isAnswered);
+  secondsUntil(lab, isDone);
+  lab.apply(CRASH);
+  const crash = timeOf(() => lab.view.leader);
+  secondsUntil(lab, isDone);
+  lab.submit(GET);
+  const get = timeOf(isAnswered);
+  expect(lab.answer).toBe("Answer: x = 1");
+  expect.soft(put).toBeLessThanOrEqual(13);
+  expect.soft(get).toBeLessThanOrEqual(15);
+  expect.soft(put + crash + get).toBeLessThanOrEqual(41);
+});
+
+test("a get after a narrated put keeps only the reason why it is safe, unless it is replayed", ({
+  lab,
+}) => {
+  const stepsOf = (reads?: ReadMode) => {
+    lab.submit(GET, reads);
+    return kinds(read(lab).filter(({ fact }) => "operation" in fact));
+  };
+  const replayed = () => {
+    lab.controller.narrator.startReplay();
+    return kinds(read(lab));
+  };
+  for (const [reads, full, brief] of [
+    [undefined, "request entry replies commit answer", "request entry commit"],
+    [
+      { read_index: { followers: false } },
+      "request round confirmations may_read answer",
+      "request round may_read",
+    ],
+  ] as const) {
+    begin(lab);
+    lab.tellLeader();
+    expect(stepsOf(reads)).toBe(full);
+    begin(lab);
+    lab.submit(PUT);
+    read(lab);
+    expect([stepsOf(reads), replayed()]).toEqual([brief, full]);
+  }
+});
+
+test("a get whose leader gives no reason keeps its answer", ({ lab }) => {
+  const scenario = {
+    seed: 1,
+    protocol: { reads: { read_index: {} } },
+    flaw: "reads-without-round",
+  };
+  begin(lab, JSON.stringify(scenario), 1_000_000);
+  lab.submit(PUT);
+  read(lab);
+  lab.submit(GET);
+  expect(kinds(read(lab))).toBe("request answer");
+});
+
+test("only the first put and the first get are told step by step, and each note comes once", ({
   lab,
 }) => {
   begin(lab);
@@ -247,9 +311,9 @@ test("only the first put and the first get are told in full, and each note comes
     lab.submit(operation);
     const seconds = secondsToAnswer(lab);
     secondsUntil(lab, () => !lab.controller.narrator.queue);
-    return seconds > 10 ? "full" : Math.round(seconds);
+    return seconds > 6 ? "steps" : Math.round(seconds);
   });
-  expect(times).toEqual(["full", "full", 3, 3]);
+  expect(times).toEqual(["steps", "steps", 3, 3]);
   for (const replica of [4, 5]) {
     lab.apply({ crash: { replica } });
     lab.controller.actions.apply({ restart: { replica } });

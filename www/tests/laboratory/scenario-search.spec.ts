@@ -45,3 +45,18 @@ test("the search offers a demonstration of each basic feature first", ({ lab }) 
     }
   }
 });
+
+test("the site's search finds the course's built-in tests, which an element without a score cannot open", ({
+  lab,
+}) => {
+  const tests = (query: string) =>
+    [...search(lab, query).found.keys()].filter((name) => `${name}`.startsWith("#course."));
+  expect(tests("CS3700")).toEqual([]);
+  lab.controller.set({ fillsWindow: true });
+  for (const query of ["CS3700", "3700", "networks course", "score"]) {
+    expect(search(lab, query).status, query).toBe("16 scenarios");
+  }
+  expect(tests("course")).toContain("#course.simple-reads");
+  expect(tests("crash-leader")).toEqual(["#course.crash-leader", "#course.crash-leaders"]);
+  expect([...search(lab, "partition").found.keys()][0]).toBe("partition");
+});

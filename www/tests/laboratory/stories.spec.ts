@@ -207,10 +207,9 @@ test("a put at a stale leader and its repair take at most 30 sentences", ({ lab 
   for (const replicas of [3, 5, 9]) {
     begin(lab, { replicas, seed: 1, candidates_catch_up: false });
     lab.controller.pace.speed = 1 / 2;
-    const form = lab.form(() => "1");
     const { leader = 0 } = lab.view;
     const readings = after(lab, { isolate: { replica: leader } });
-    form.putHere(leader);
+    void lab.controller.requests.submit({ put: { key: "x", value: "1" } }, { target: leader });
     readings.push(...read(lab), ...after(lab, { heal_all: {} }));
     expect(kinds(readings)).toMatch(/lacks_copies .* answer .* conflict .*caught_up$/);
     expect(readings.length).toBeLessThanOrEqual(30);

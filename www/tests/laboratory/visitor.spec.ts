@@ -105,10 +105,10 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
     return /^$/;
   }
   const { client = 1, operation, new_client } = sent.request;
-  const what = endingIn(
-    notices.slice(notices.findLastIndex((it) => actionIn(it) === sent)),
-    client,
-  )?.what;
+  const since = notices.slice(notices.findLastIndex((it) => actionIn(it) === sent));
+  // The user's own answer wins over that of a further client which was sent before it arrived.
+  const own = endingIn(since, 1);
+  const what = (own ?? endingIn(since, client))?.what;
   if (!what || !("answered" in what)) {
     return new RegExp(
       `^C${client}: ${what ? `${pair(operation)} is not` : `Saving ${pair(operation)} `}`,
@@ -119,7 +119,7 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
     const { value } = last.answer.value;
     return new RegExp(value === undefined ? "^x has no value$" : `^Answer: x = ${value}$`);
   }
-  return new RegExp(`^${new_client ? `C${client}: ` : ""}Saved ${pair(last.operation)}$`);
+  return new RegExp(`^${new_client && !own ? `C${client}: ` : ""}Saved ${pair(last.operation)}$`);
 }
 
 /** True if the line must not go on showing an earlier sentence after this notice. */

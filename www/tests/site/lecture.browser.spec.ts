@@ -1,6 +1,7 @@
 /** The keys of a lecturer, and the way back to her work. */
 import type { Locator } from "@playwright/test";
 import { call, expect, goTo, openElected, test, view } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
 
 test("the laboratory takes a lecturer's keys", async ({ page }) => {
   const cluster = await openElected(page);
@@ -44,6 +45,25 @@ test("the laboratory takes a lecturer's keys", async ({ page }) => {
     await page.goBack();
     await expect(page).toHaveURL(/#run\./);
     await expect.poll(actions).toBe(made);
+  });
+
+  await test.step("beside an answer, the form says how to leave a put at a leader that is cut off", async () => {
+    await goTo(cluster, 900_000);
+    await cluster.getByRole("button", { name: "Cut off R2" }).click();
+    await expect(cluster.locator("raft-client-form output")).toContainText("Saved");
+    await expect(cluster.locator("raft-client-form .hint")).toContainText("R2's “Put here”");
+    await expect(cluster.locator("raft-client-form .hint")).toBeVisible();
+  });
+
+  await test.step("the narrator's switch keeps its place while “Explain” is open", async () => {
+    const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
+    const explain = cluster.getByRole("button", { name: "Explain", exact: true });
+    const place = await boxOf(narrator);
+    await explain.click();
+    const panel = await boxOf(cluster.locator("raft-side-panel"));
+    expect(await boxOf(narrator)).toEqual(place);
+    expect(overlap(panel, await boxOf(cluster.locator(".time")))).toBe(false);
+    await explain.click();
   });
 
   await test.step("shortcuts work on a Russian layout, and where they need Option or AltGr", async () => {

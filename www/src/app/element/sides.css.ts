@@ -93,7 +93,7 @@ export const sidesLayout = css`
       .sided {
         --_panel-width: clamp(20rem, 30cqi, 25rem);
       }
-      .sided > :is(.messages, .time),
+      .sided > .messages,
       .sided > .stage > * {
         margin-inline-end: calc(var(--_panel-width) + 0.75rem);
       }
@@ -104,6 +104,13 @@ export const sidesLayout = css`
         position: absolute;
         inset: var(--_panel-top) var(--_margin) var(--_gap) auto;
         width: var(--_panel-width);
+      }
+      /* With all controls, the row with the time needs the whole width, and the panel ends above it. */
+      .sided:not(.full) > .time {
+        margin-inline-end: calc(var(--_panel-width) + 0.75rem);
+      }
+      .sided.full:not(.moves) > .sides {
+        inset-block-end: calc(var(--_time-row) + 2 * var(--_gap));
       }
     }
   }

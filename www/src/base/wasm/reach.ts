@@ -26,6 +26,25 @@ export function isViable(view: View, id: number | undefined): boolean {
   );
 }
 
+/** True if cut links alone deny a running member its majority. The picture marks such a replica. */
+export function isDeniedMajority(view: View, replica: ReplicaView): boolean {
+  // A clogged link only delays its messages.
+  const cut = { ...view, clogs: [] };
+  return (
+    replica.status === "running" &&
+    !reachesMajority(cut, replica) &&
+    reachesMajority({ ...cut, cuts: [] }, replica) &&
+    standingIn(configurationOf(view), replica.id) !== "outsider"
+  );
+}
+
+/** Returns the leaders that cut links deny a majority. */
+export function minorityLeaders(view: View): number[] {
+  return view.replicas
+    .filter((replica) => replica.role === "leader" && isDeniedMajority(view, replica))
+    .map(({ id }) => id);
+}
+
 /** True if two replicas run, and messages pass between them in both directions. */
 export function areLinked(view: View, one: number, other: number): boolean {
   return (

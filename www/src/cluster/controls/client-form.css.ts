@@ -137,6 +137,12 @@ export const formStyle = css`
     color: var(--_accent);
     font-weight: 650;
   }
+  /* A hint follows an answer only if both fit. */
+  @container (max-width: 47rem) {
+    .outcome:has([data-state="answered"]) ~ .hint {
+      display: none;
+    }
+  }
   [data-state="failed"] {
     color: var(--_danger);
   }

@@ -33,7 +33,7 @@ import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { formStyle } from "./client-form.css.js";
 import { FormWrap } from "./form-wrap.js";
-import { type RequestState, requestState } from "./request-state.js";
+import { minorityHint, type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
 
@@ -157,13 +157,13 @@ export class RaftClientForm extends Part implements Sender {
         ${menu(words.more_requests, this.#more(request))}
       </div>
       <div class="answer">
-        ${request ? nothing : html`<span class="hint">${this.#target === "leader" ? words.hint_at_leader : words.hint}</span>`}
         <div class="outcome">
           ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
           <output aria-live="off" data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
           ${request?.took ? html`<small class="took" title=${words.took_about}>${request.took}</small>` : nothing}
         </div>
         ${request?.state === "answered" ? this.#replayButton() : nothing}
+        ${this.#hint(request)}
       </div>
     </div>`;
   }
@@ -194,6 +194,14 @@ export class RaftClientForm extends Part implements Sender {
       return { state: "failed", text: this.refusal() };
     }
     return requestState(this.controller.state, this.unsent);
+  }
+
+  /** A request that waits or has failed needs the whole row. */
+  #hint(request: RequestState | undefined) {
+    const usual = this.#target === "leader" ? words.hint_at_leader : words.hint;
+    const hasRoom = !request || request.state === "answered";
+    const text = hasRoom && (minorityHint(this.controller.state) ?? (!request && usual));
+    return text ? html`<span class="hint">${text}</span>` : nothing;
   }
 
   #replayButton() {

@@ -25,11 +25,12 @@ import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { minorityLeaders } from "../../base/wasm/reach.js";
 import { copiesOf } from "../../model/narrator/hops.js";
 import { isGenerated } from "../../model/narrator/line.js";
 import { copiesText, weakest } from "../../model/narrator/sentences.js";
 import type { State } from "../../model/state/state.js";
-import { lastAsked } from "../../model/world/details.js";
+import { clientInForm } from "../../model/world/details.js";
 import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
@@ -56,7 +57,7 @@ export function requestState(
   const goesOn = playing || isStepping || !clocks;
   // The narrator counts the copies itself.
   const underWay = frame && run && waiting(frame, goesOn, run, !isGenerated(line));
-  const client = frame && lastAsked(frame.view);
+  const client = frame && clientInForm(frame.view);
   if (underWay || unsent || !client) {
     return underWay ?? (unsent && sent(unsent));
   }
@@ -68,6 +69,12 @@ export function requestState(
   return state && id !== PERSON
     ? { ...state, text: named(state.text), brief: named(state.brief) }
     : state;
+}
+
+/** Says how to leave a put at a leader that lacks a majority, while there is one. */
+export function minorityHint({ frame }: State): string | undefined {
+  const [leader] = frame ? minorityLeaders(frame.view) : [];
+  return leader ? say(words.hint_minority, { replica: replicaName(leader) }) : undefined;
 }
 
 /** Describes the put for which a further client waits. */

@@ -11,12 +11,13 @@ import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
 import { COMMANDS } from "../../model/commands.js";
 import { openFile } from "../controls/scenario-file.js";
 import { downIcon } from "../ui/icons.js";
+import { siteLink } from "../ui/manual.js";
 import { closeMenuAround, commandLine, menuLine, pagesOf } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { scenarioLabel } from "./scenario-label.js";
-import { searchScenarios } from "./scenario-search.js";
+import { searchScenarios, searchTests } from "./scenario-search.js";
 
 type Line = ShippedTitle | Folder;
 
@@ -64,6 +65,14 @@ export class RaftScenarios extends Part {
         background: var(--_tint);
         font-weight: 650;
       }
+      a {
+        display: flex;
+        align-items: center;
+        min-height: var(--_target);
+        padding: 0.25rem calc(0.5rem + 1px);
+        outline-offset: -2px;
+        color: var(--_accent);
+      }
       p,
       label {
         display: flex;
@@ -105,7 +114,7 @@ export class RaftScenarios extends Part {
   #top() {
     const { query } = this;
     const shipped = this.isOpen ? this.controller.state.shipped : [];
-    const found = query ? searchScenarios(shipped, query, this.#narrations()) : undefined;
+    const found = query ? this.#search(shipped) : undefined;
     const count = found?.length;
     return html`<input
         class="line"
@@ -126,7 +135,15 @@ export class RaftScenarios extends Part {
       />
       <p class="muted" role="status">${count === 0 ? words.no_scenario : count && say(words.scenario_count, { count })}</p>
       ${this.#lines(found ?? outline(shipped, this.isNested))}
+      ${found ? nothing : siteLink("examples/store/", words.separate_nodes)}
       <div ?hidden=${found !== undefined}>${this.#otherStarts()}</div>`;
+  }
+
+  #search(shipped: readonly ShippedTitle[]): ShippedTitle[] {
+    // Only our own site adds the score when a test opens. The core is ready once it has listed the scenarios.
+    const hasTests = this.controller.state.fillsWindow && shipped.length > 0;
+    const tests = hasTests ? searchTests(this.query) : [];
+    return [...searchScenarios(shipped, this.query, this.#narrations()), ...tests];
   }
 
   #folder({ title, lines }: Folder) {
@@ -237,7 +254,7 @@ export class RaftScenarios extends Part {
   }
 }
 
-/** Returns a folder for each main chapter, the run by hand, and two folders with the other chapters. */
+/** Returns a folder for each main chapter, the run by hand, and one folder with the other chapters. */
 function outline(shipped: readonly ShippedTitle[], isNested = false): Line[] {
   const byHand = shipped.filter(({ name }) => name === BY_HAND);
   const chapters = chaptersOf(shipped);
@@ -245,12 +262,17 @@ function outline(shipped: readonly ShippedTitle[], isNested = false): Line[] {
     chapters
       .filter(({ section }) => section === wanted)
       .map(({ title, scenarios }) => ({ title, lines: scenarios }));
+  const flawed = { title: words.flawed_scenarios, lines: folders("flawed") };
+  const more = [...(isNested ? byHand : []), ...folders("further"), flawed];
   return [
     ...folders("main"),
     ...(isNested ? [] : byHand),
-    { title: words.more_scenarios, lines: [...(isNested ? byHand : []), ...folders("further")] },
-    { title: words.flawed_scenarios, lines: folders("flawed") },
-  ].filter((line) => !("lines" in line) || line.lines.length > 0);
+    { title: words.more_scenarios, lines: more.filter(isFilled) },
+  ].filter(isFilled);
+}
+
+function isFilled(line: Line): boolean {
+  return !("lines" in line) || line.lines.length > 0;
 }
 
 /** Keeps typed keys from the page's shortcuts. The menu gets the keys that move through it. */

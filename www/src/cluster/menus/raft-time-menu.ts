@@ -75,7 +75,7 @@ export const TIME_FIELDS = [
 
 export class RaftTimeMenu extends Part {
   static override properties = { hasSwitch: { attribute: false } };
-  static override readonly draws = [...TIME_FIELDS, "panel"] as const;
+  static override readonly draws = TIME_FIELDS;
   /** True if the element has no menu “…”, which would hold the narrator's switch. */
   declare hasSwitch: boolean | undefined;
 

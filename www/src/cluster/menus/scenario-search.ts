@@ -2,8 +2,9 @@
 
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
-import { translated } from "../../base/text/say.js";
+import { say, translated } from "../../base/text/say.js";
 import { BY_HAND, chaptersOf, SUCCESSORS } from "../../base/text/scenarios.js";
+import { courseFiles } from "../../base/wasm/load.js";
 import { scenarioLabel } from "./scenario-label.js";
 
 /** The features and their usual names, by the scenario that demonstrates them. Its narration may use plainer words. */
@@ -30,12 +31,7 @@ export function searchScenarios(
   query: string,
   texts: ReadonlyMap<string, string>,
 ): ShippedTitle[] {
-  const sought = wordsOf(query).split(" ");
-  const matches = (...parts: (string | undefined)[]) => {
-    const text = wordsOf(parts.join(" "));
-    // "prevote" finds "pre-vote" as well.
-    return sought.every((word) => text.includes(word));
-  };
+  const matches = (...parts: (string | undefined)[]) => hasEveryWord(parts.join(" "), query);
   const shown = features();
   const namesOf = (name: string) =>
     shipped
@@ -47,10 +43,30 @@ export function searchScenarios(
       matches(...namesOf(name), chapter.title, shown[name], texts.get(name)),
     ),
   );
-  const isSought = (text: string) => wordsOf(text).replaceAll(" ", "") === sought.join("");
+  const tight = (text: string) => wordsOf(text).replaceAll(" ", "");
+  const isSought = (text: string) => tight(text) === tight(query);
   const named = found.filter(({ name }) => namesOf(name).some(isSought));
   const demonstrations = found.filter(({ name }) => matches(shown[name]));
   return [...new Set([...named, ...demonstrations, ...found])];
+}
+
+/** Returns the networks course's built-in tests that match the query. Their names are the site's addresses for them. */
+export function searchTests(query: string): ShippedTitle[] {
+  return courseFiles()
+    .map(({ name }) => ({
+      name: `#course.${name}`,
+      title: say(words.test_with_score, { name }),
+      flaw: undefined,
+    }))
+    .filter(({ title }) => hasEveryWord(`${title} ${words.features_of_tests}`, query));
+}
+
+/** "prevote" finds "pre-vote" as well. */
+function hasEveryWord(text: string, query: string): boolean {
+  const found = wordsOf(text);
+  return wordsOf(query)
+    .split(" ")
+    .every((word) => found.includes(word));
 }
 
 /**

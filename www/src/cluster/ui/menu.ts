@@ -254,7 +254,7 @@ function linesIn(list: ParentNode): HTMLElement[] {
     if (element.shadowRoot) {
       return linesIn(element.shadowRoot);
     }
-    const isLine = element.matches("button, input[type=range], input.line:enabled");
+    const isLine = element.matches("a, button, input[type=range], input.line:enabled");
     return isLine && element.getClientRects().length > 0 ? [element] : [];
   });
 }

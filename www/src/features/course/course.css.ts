@@ -11,6 +11,25 @@ export const layout = css`
     border-radius: 8px;
     background: var(--_surface);
   }
+  nav {
+    padding-block-end: 0.75rem;
+    border-block-end: 1px solid var(--_line);
+  }
+  nav h3 {
+    margin-block: 0 0.25rem;
+    color: inherit;
+    font-size: 1rem;
+  }
+  nav ul {
+    columns: 9rem 4;
+    column-gap: 0.5rem;
+  }
+  nav a {
+    display: block;
+    min-height: var(--_target);
+    align-content: center;
+    color: var(--_accent);
+  }
   .fields {
     grid-template-columns: repeat(auto-fill, minmax(7.6rem, 1fr));
     align-items: end;

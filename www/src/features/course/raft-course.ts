@@ -148,6 +148,7 @@ export class RaftCourse extends anyDocument(LitElement) {
       return nothing;
     }
     return html`
+      ${builtInTests()}
       ${this.#settings(this.choice)} ${this.#buttons()}
       ${this.problem === undefined ? nothing : html`<p class="problem" role="alert">${this.problem}</p>`}
       ${this.#progress()}
@@ -316,6 +317,15 @@ export class RaftCourse extends anyDocument(LitElement) {
     this.#table = undefined;
     this.running = false;
   }
+}
+
+/** Renders a link to the graded run of each built-in test. */
+function builtInTests() {
+  const link = ({ name }: { name: string }) => html`<li><a href="#course.${name}">${name}</a></li>`;
+  return html`<nav aria-labelledby="built-in">
+    <h3 id="built-in">${words.built_in}</h3>
+    <ul>${courseFiles().map(link)}</ul>
+  </nav>`;
 }
 
 function sameChoice(a: Choice, b: Choice): boolean {

@@ -7,7 +7,7 @@ import { html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
-import { manual } from "../../cluster/ui/manual.js";
+import { manual, siteLink } from "../../cluster/ui/manual.js";
 import { palette, shared } from "../../cluster/ui/styles/shared.css.js";
 import { RaftClass } from "./raft-class.js";
 import { RaftGrades } from "./raft-grades.js";
@@ -75,7 +75,7 @@ export class RaftTeachers extends anyLanguage(LitElement) {
       html`<a href=${href} aria-current=${href === this.room ? "page" : nothing}>${label}</a>`;
     return html`<div class="page">
       <h2>${words.title}</h2>
-      ${manual("cluster", words.embedding)}
+      <p class="row lecturing">${manual("cluster", words.embedding)} ${siteLink("examples/store/", words.separate_nodes)}</p>
       <nav aria-label=${words.rooms}>${Object.entries(ROOMS).map(link)}<a href="#story">${words.room_story}</a><a href="#course">${words.room_course}</a></nav>
       <raft-grading ?hidden=${this.room !== "#teachers"}></raft-grading>
       ${this.room === "#teachers.ready" ? html`<raft-ready @raft-grade=${this.#gradeReady}></raft-ready>` : nothing}

@@ -143,8 +143,8 @@ export const frame = css`
     line-height: 1.3;
     letter-spacing: -0.02em;
   }
-  h2 + a {
-    display: inline-block;
+  .lecturing.row:has(a) {
+    column-gap: 2rem;
     margin-block: 0.5rem;
   }
   nav {

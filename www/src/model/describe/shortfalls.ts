@@ -1,8 +1,8 @@
 /** Finds the replicas that lack a majority because of cut links. */
 
 import type { View } from "../../../pkg/raftarium.js";
-import { configurationOf, standingIn, talliesOf } from "../../base/wasm/membership.js";
-import { reachesMajority } from "../../base/wasm/reach.js";
+import { talliesOf } from "../../base/wasm/membership.js";
+import { isDeniedMajority, reachesMajority } from "../../base/wasm/reach.js";
 import { islandsOf } from "../../picture/paint/world/partitions.js";
 import type { Shortfall } from "../../picture/scene/scene.js";
 import type { DetailCache } from "../world/detail-cache.js";
@@ -20,14 +20,9 @@ export function shortfallsOf(view: View, details: DetailCache): (Shortfall | und
 
 function findShortfalls(view: View): (Shortfall | undefined)[] {
   const sides = islandsOf(view.replicas.length, view.cuts);
-  const newest = configurationOf(view);
-  // A clogged link only delays its messages.
-  const cut = { ...view, clogs: [] };
-  const healed = { ...cut, cuts: [] };
   return view.replicas.map((replica) => {
-    const { id, status, membership } = replica;
-    const takesPart = status === "running" && standingIn(newest, id) !== "outsider";
-    if (!takesPart || reachesMajority(cut, replica) || !reachesMajority(healed, replica)) {
+    const { id, membership } = replica;
+    if (!isDeniedMajority(view, replica)) {
       return undefined;
     }
     const side = sides.find((ids) => ids.includes(id)) ?? [];
@@ -36,7 +31,10 @@ function findShortfalls(view: View): (Shortfall | undefined)[] {
       return "cut_off";
     }
     const [sends, receives] = (["from", "to"] as const).map((end) =>
-      reachesMajority({ ...cut, cuts: view.cuts.filter((link) => link[end] === id) }, replica),
+      reachesMajority(
+        { ...view, clogs: [], cuts: view.cuts.filter((link) => link[end] === id) },
+        replica,
+      ),
     );
     if (sends === receives) {
       return "no_majority";

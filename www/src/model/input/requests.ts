@@ -3,11 +3,12 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode, View } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
-import { answerText, operationText } from "../../base/text/names.js";
+import { answerText, operationText, replicaName } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { errorText, GaveUpError, NoWorldError } from "../../base/wasm/errors.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { minorityLeaders } from "../../base/wasm/reach.js";
 import type { By } from "../state/activity.js";
 import { RAFTSCOPE } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
@@ -121,9 +122,16 @@ export class Requests {
     const isLab = !hasForm || store.state.source === RAFTSCOPE;
     return actions.press(() => {
       const view = this.#view;
-      const action = view && requestAt(view, replica, { request: { operation } }, isLab);
+      // The user's own client would time out there, and take the put to the majority.
+      const isInMinority = view !== undefined && minorityLeaders(view).includes(replica);
+      const action =
+        view && requestAt(view, replica, { request: { operation } }, isLab || isInMinority);
       if (action?.request.new_client && this.#attempt(action) && !isLab) {
-        status.show(say(words.put_by_other, { request: operationText(operation) }), "remark");
+        const request = operationText(operation);
+        const remark = isInMinority
+          ? say(words.put_in_minority, { replica: replicaName(replica), request })
+          : say(words.put_by_other, { request });
+        status.show(remark, "remark");
       }
       return action?.request.new_client;
     });
@@ -166,19 +174,22 @@ export class Requests {
 }
 
 /**
- * Returns the action of “Put here” or “Get here”. While the user waits, or with `isLab`, a leader gets a put from a further
+ * Returns the action of “Put here” or “Get here”. While the user waits, or with `wantsFurther`, a leader gets a put from a further
  * client, so that its log can hold several uncommitted entries.
  */
 export function requestAt(
   { replicas, clients }: View,
   to: number,
   { request: { operation, reads } }: RequestAction,
-  isLab = false,
+  wantsFurther = false,
 ): RequestAction {
   const { role, status } = replicas[to - 1] ?? {};
   const { current, queued } = clients[PERSON - 1] ?? {};
   const isFurther =
-    "put" in operation && role === "leader" && status === "running" && (isLab || current || queued);
+    "put" in operation &&
+    role === "leader" &&
+    status === "running" &&
+    (wantsFurther || current || queued);
   return { request: isFurther ? { operation, to, new_client: true } : { operation, reads, to } };
 }
 

@@ -43,6 +43,8 @@ export interface Caption {
 
 export type RequestStep =
   | Hop
+  /** The request travels to the replica that the previous sentence has named as the leader. */
+  | { kind: "request"; replica: number; leads: boolean; isRedirected: true }
   | { kind: "retry"; silent: number; replica: number }
   /** The next replica is down too. This stands for all such attempts. */
   | { kind: "tries_others"; silent: number }

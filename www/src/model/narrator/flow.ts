@@ -420,6 +420,7 @@ export class NarratorFlow implements Flow {
     this.#request = new RequestReporter(request, this.#run.scenario.clients, {
       isRoutine: this.#topics.has(this.#topic),
       isForFollowers,
+      isAfterPut: reads !== undefined && this.#topics.has("write"),
       // A reader who has chosen the replica wants to see what happens there.
       shortensSearch: client === own && !isForFollowers && !sent?.to && !this.#captions,
     });

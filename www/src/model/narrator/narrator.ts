@@ -12,7 +12,7 @@ import type { By } from "../state/activity.js";
 import { captionsAt } from "../state/captions.js";
 import type { State } from "../state/state.js";
 import type { Uses } from "../time/modules.js";
-import { lastAsked } from "../world/details.js";
+import { clientInForm } from "../world/details.js";
 import type { RunningWorld, When } from "../world/running-world.js";
 import { isSlowMotion } from "../world/speed.js";
 import { NarratorFlow } from "./flow.js";
@@ -248,7 +248,7 @@ export class Narrator {
   startReplay(): void {
     const { store, status, pace, actions } = this.#uses;
     const { frame } = store.state;
-    const ending = frame && lastAsked(frame.view)?.latest?.ending;
+    const ending = frame && clientInForm(frame.view)?.latest?.ending;
     this.on("replayed");
     actions.withWorld((run) => {
       if (ending && "answered" in ending.what) {

@@ -38,6 +38,8 @@ interface Brevity {
   readonly isForFollowers?: boolean;
   /** True if the search for the leader is shortened. */
   readonly shortensSearch?: boolean;
+  /** True for a get whose reader knows from a put how a leader counts replies, and how it answers. */
+  readonly isAfterPut?: boolean;
 }
 
 export class RequestReporter implements Reporter {
@@ -75,6 +77,9 @@ export class RequestReporter implements Reporter {
   #queued: Copies | undefined;
   readonly #isRoutine: boolean;
   readonly #isForFollowers: boolean;
+  readonly #isAfterPut: boolean;
+  /** The latest step that was reported. */
+  #told: RequestStep | undefined;
   /** The latest attempt in which something unusual has occurred at the leader. */
   #unusualAttempt = 0;
   /** True while a request from before the first election has not found the leader. */
@@ -83,10 +88,11 @@ export class RequestReporter implements Reporter {
   constructor(
     request: CommandView,
     times: ClientTimes,
-    { isRoutine = false, isForFollowers = false, shortensSearch }: Brevity = {},
+    { isRoutine = false, isForFollowers = false, shortensSearch, isAfterPut = false }: Brevity = {},
   ) {
     this.#isRoutine = isRoutine;
     this.#isForFollowers = isForFollowers;
+    this.#isAfterPut = isAfterPut;
     this.#request = request;
     this.#times = times;
     this.#finder = new HopFinder(request);
@@ -145,7 +151,24 @@ export class RequestReporter implements Reporter {
     const news =
       isTold && this.#isNews(step, current, view) ? this.#withCause(step, current, view) : [];
     const steps = [...decisions, ...news.flatMap((it) => this.#search?.shorten(it, view) ?? it)];
-    return this.#briefly(steps, current, view).map((fact) => ({ ...fact, operation }));
+    return this.#briefly(steps, current, view)
+      .flatMap((step) => this.#withoutRepetition(step))
+      .map((fact) => ({ ...fact, operation }));
+  }
+
+  /** Shortens or drops a step of which the reader has already been told. */
+  #withoutRepetition(step: RequestStep): RequestStep[] {
+    const before = this.#told;
+    // With a bug, a leader answers without a reason, and only the answer's sentence shows that.
+    const hasReason = ["commit", "may_read", "read_index"].includes(before?.kind ?? "");
+    const isCount = step.kind === "replies" || step.kind === "confirmations";
+    if (this.#isAfterPut && (isCount || (step.kind === "answer" && hasReason))) {
+      return [];
+    }
+    this.#told = step;
+    const isRedirected =
+      step.kind === "request" && before?.kind === "redirect" && before.leader === step.replica;
+    return [isRedirected ? { ...step, isRedirected } : step];
   }
 
   /** Replaces the usual steps of a routine request with one sentence, once it is on its way to an answer. */

@@ -231,6 +231,9 @@ function requestText(hop: RequestFact): string {
   const leader = "leader" in hop && hop.leader !== undefined ? replicaName(hop.leader) : "";
   switch (hop.kind) {
     case "request":
+      if ("isRedirected" in hop) {
+        return say(words.as_redirected, { replica });
+      }
       return hop.leads
         ? say(words.to_leader, { request, replica })
         : say(words.to_other, { request, replica });
@@ -243,7 +246,7 @@ function requestText(hop: RequestFact): string {
         return say(words.entry_alone, { leader, index: hop.index });
       }
       return isGet
-        ? say(words.entry_of_get, { leader, index: hop.index })
+        ? say(words.entry_of_get, { leader })
         : say(words.entry, { leader, request, index: hop.index });
     case "replies":
       return say(words.replies, { leader, copies: copiesText(hop.tallies) });
@@ -279,7 +282,7 @@ function requestText(hop: RequestFact): string {
     case "to_deposed":
       return say(words[hop.kind], { request, replica });
     case "to_leader_via":
-      return say(words.to_leader_via, { request, replica, via: replicaName(hop.via) });
+      return say(words.to_leader_via, { replica, via: replicaName(hop.via) });
     case "tries_others":
       return say(words.tries_others, { silent: replicaName(hop.silent) });
     case "retry":

@@ -19,6 +19,13 @@ export function lastAsked({ clients }: View): ClientView | undefined {
     .at(-1);
 }
 
+/** Returns the client whose request the form shows. The user's own answer replaces any earlier request of a further client. */
+export function clientInForm(view: View): ClientView | undefined {
+  const own = view.clients.find(({ id }) => id === PERSON);
+  const last = lastAsked(view);
+  return (own?.latest?.ending?.event ?? 0) > (last?.latest?.event ?? 0) ? own : last;
+}
+
 /** Omits the clients that have left and are no longer in the workload, such as those that wrote a table's logs. */
 export function seatedClients({ clients, workload }: View): ClientView[] {
   return clients.filter(
