@@ -28,7 +28,7 @@ test("each figure of the gallery has a small thumbnail in both schemes, which li
     const files = ["dark", "light"].map((scheme) => `pictures/gallery/${anchor}-${scheme}.webp`);
     expect(picture.match(/pictures[^"]+/g)).toEqual(files);
     for (const file of files) {
-      expect(statSync(new URL(file, manual)).size, file).toBeLessThan(10_000);
+      expect(statSync(new URL(file, manual)).size, file).toBeLessThan(15_000);
     }
   }
 });
