@@ -47,23 +47,34 @@ test("the laboratory takes a lecturer's keys", async ({ page }) => {
     await expect.poll(actions).toBe(made);
   });
 
-  await test.step("beside an answer, the form says how to leave a put at a leader that is cut off", async () => {
-    await goTo(cluster, 900_000);
-    await cluster.getByRole("button", { name: "Cut off R2" }).click();
-    await expect(cluster.locator("raft-client-form output")).toContainText("Saved");
-    await expect(cluster.locator("raft-client-form .hint")).toContainText("R2's “Put here”");
-    await expect(cluster.locator("raft-client-form .hint")).toBeVisible();
-  });
+  const explain = cluster.getByRole("button", { name: "Explain", exact: true });
 
   await test.step("the narrator's switch keeps its place while “Explain” is open", async () => {
     const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
-    const explain = cluster.getByRole("button", { name: "Explain", exact: true });
+    await call(cluster, ({ controller }) => controller.selection.closePanel());
+    await expect(explain).toHaveAttribute("aria-expanded", "false");
     const place = await boxOf(narrator);
     await explain.click();
-    const panel = await boxOf(cluster.locator("raft-side-panel"));
+    await expect(explain).toHaveAttribute("aria-expanded", "true");
     expect(await boxOf(narrator)).toEqual(place);
+    const panel = await boxOf(cluster.locator("raft-side-panel"));
     expect(overlap(panel, await boxOf(cluster.locator(".time")))).toBe(false);
+  });
+
+  await test.step("the form says how to leave a put at a cut-off leader, and hides no newer answer", async () => {
+    const hint = cluster.getByText("R2's “Put here” leaves");
+    const answer = cluster.locator("raft-client-form output");
+    await goTo(cluster, 900_000);
+    await cluster.getByRole("button", { name: "Cut off R2" }).click();
+    await expect(hint).toBeVisible();
+    await expect(answer).toBeHidden();
+    await put.click();
+    await goTo(cluster, 4_000_000);
+    await expect(answer).toContainText("Saved");
+    await expect(answer).toBeVisible();
     await explain.click();
+    await expect(hint).toBeVisible();
+    await expect(answer).toBeVisible();
   });
 
   await test.step("shortcuts work on a Russian layout, and where they need Option or AltGr", async () => {

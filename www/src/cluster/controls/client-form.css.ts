@@ -137,10 +137,19 @@ export const formStyle = css`
     color: var(--_accent);
     font-weight: 650;
   }
-  /* A hint follows an answer only if both fit. */
+  /* A narrow row has room for an answer or a hint. Only an urgent hint wins, and only if it fits. */
   @container (max-width: 47rem) {
-    .outcome:has([data-state="answered"]) ~ .hint {
+    :where(.outcome:has([data-state="answered"])) ~ .hint {
       display: none;
+    }
+  }
+  @container (23rem <= width <= 47rem) {
+    .answer:has(.urgent) > :is(.outcome, .replay) {
+      display: none;
+    }
+    .hint.urgent {
+      display: block;
+      font-size: 0.75rem;
     }
   }
   [data-state="failed"] {

@@ -33,7 +33,7 @@ import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { formStyle } from "./client-form.css.js";
 import { FormWrap } from "./form-wrap.js";
-import { minorityHint, type RequestState, requestState } from "./request-state.js";
+import { isAnswerOld, minorityHint, type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
 
@@ -198,10 +198,13 @@ export class RaftClientForm extends Part implements Sender {
 
   /** A request that waits or has failed needs the whole row. */
   #hint(request: RequestState | undefined) {
+    const { state } = this.controller;
+    const minority = (!request || request.state === "answered") && minorityHint(state);
+    if (minority) {
+      return html`<span class="hint ${!request || isAnswerOld(state) ? "urgent" : ""}">${minority}</span>`;
+    }
     const usual = this.#target === "leader" ? words.hint_at_leader : words.hint;
-    const hasRoom = !request || request.state === "answered";
-    const text = hasRoom && (minorityHint(this.controller.state) ?? (!request && usual));
-    return text ? html`<span class="hint">${text}</span>` : nothing;
+    return request ? nothing : html`<span class="hint">${usual}</span>`;
   }
 
   #replayButton() {
