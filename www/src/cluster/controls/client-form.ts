@@ -200,7 +200,9 @@ export class RaftClientForm extends Part implements Sender {
   #hint(request: RequestState | undefined) {
     const usual = this.#target === "leader" ? words.hint_at_leader : words.hint;
     const hasRoom = !request || request.state === "answered";
-    const text = hasRoom && (minorityHint(this.controller.state) ?? (!request && usual));
+    // “Put here” is in a replica's menu on the stage.
+    const minority = this.hasStage ? minorityHint(this.controller.state) : undefined;
+    const text = hasRoom && (minority ?? (!request && usual));
     return text ? html`<span class="hint">${text}</span>` : nothing;
   }
 
