@@ -199,7 +199,9 @@ export class RaftClientForm extends Part implements Sender {
   /** A request that waits or has failed needs the whole row. */
   #hint(request: RequestState | undefined) {
     const { state } = this.controller;
-    const minority = (!request || request.state === "answered") && minorityHint(state);
+    // “Put here” is in a replica's menu on the stage.
+    const minority =
+      this.hasStage && (!request || request.state === "answered") && minorityHint(state);
     if (minority) {
       return html`<span class="hint ${!request || isAnswerOld(state) ? "urgent" : ""}">${minority}</span>`;
     }
