@@ -96,7 +96,9 @@ function* inCell(drawn: Drawn, box: Box, replica: ReplicaState, index: number): 
       : [`has no mark for entry ${index}, which is in its snapshot`];
     return;
   }
-  const [term = "", command] = textsIn(drawn, box);
+  const [term = "", first, second] = textsIn(drawn, box);
+  // A command may be broken before its sign.
+  const command = second?.startsWith("=") ? first + second : first;
   const terms = [`${entry.term}`, say(words.term, { term: `${entry.term}` })];
   if (!terms.includes(term) || (command && entry.command && !isSame(command, entry.command))) {
     yield `shows entry ${index} as ${quoted([term, command])}, not ${quoted([entry.term, entry.command])}`;
@@ -294,7 +296,8 @@ function matches(sentence: string, text: string, value: string): boolean {
 /** True if a shown text is the real one, apart from spaces, or its beginning with an ellipsis. */
 function isSame(shown: string, real: string): boolean {
   const [head = "", rest] = shown.replaceAll(" ", "").split("…");
-  return rest === undefined ? head === real : real.startsWith(head);
+  const whole = real.replaceAll(" ", "");
+  return rest === undefined ? head === whole : whole.startsWith(head);
 }
 
 function isInSnapshot({ inks }: Drawn, box: Box): boolean {

@@ -80,7 +80,7 @@ export interface LogsPlan {
   readonly rows: number;
   /** True if replicas share rows, because there are too many for one row each. */
   readonly shared: boolean;
-  /** True if the rows have room for only one short range of entries, without their commands. */
+  /** True if the rows have room for only one short range of entries. */
   readonly isNarrow?: boolean;
   readonly rowHeight: number;
   /** The distance from the top of a row to its cells. */

@@ -1,6 +1,7 @@
 /** The few things in a scene, besides its numbers of replicas and clients, that change the layout. */
 import type { Brush } from "../../canvas/brush.js";
 import type { Regions, Scene } from "../../scene/scene.js";
+import { listWidthFor } from "../store/arrange.js";
 import { islandsOf } from "../world/partitions.js";
 import { boxWidthFor } from "../world/store-box.js";
 
@@ -8,7 +9,7 @@ const DISC_KEYS_MAX = 2;
 /** A phone's logs can show the commands of about this many puts. */
 const FEW_KEYS = 5;
 /** The `spare` lines are for the old value of a key that is being written, and for a note. */
-const LIST_LINES = { least: 5, spare: 2, most: 14 };
+const LIST_LINES = { least: 5, spare: 2, most: 28 };
 
 /** The clients that get a place once the user has sent a request through any but the first. Each list is ordered by ID. */
 export interface Cast {
@@ -36,6 +37,10 @@ export interface Needs {
   readonly hasFewKeys?: boolean;
   /** The lines for which the list gets room. The default is as many as it can have. */
   readonly listLines?: number;
+  /** The width of the list's content. The default is as much as it can have. */
+  readonly listWidth?: number | undefined;
+  /** The width that a narrow list leaves over beside the layout `rows`. Only the logs get it. */
+  readonly gainedWidth?: number;
   /** The width that a store's box needs for its longest value. A layout with less gets the list too. */
   readonly storeWidth?: number;
   /** True if a harm's evidence is drawn beside two replicas. */
@@ -65,6 +70,8 @@ export function needsOf(scene: Scene, brush: Brush, before?: Needs): Needs {
     hasStoreList,
     hasFewKeys,
     listLines: hasStoreList ? Math.max(linesOf(stores), before?.listLines ?? 0) : LIST_LINES.least,
+    listWidth:
+      stores && Math.max(listWidthFor(brush, stores), (hasStoreList && before?.listWidth) || 0),
     storeWidth: boxWidthFor(brush, pairs),
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,

@@ -64,9 +64,10 @@ function planKind(
     kind !== "ring" &&
     parts.stores &&
     needs.hasStoreList &&
-    planListApart(size, heightFor(size.width, count, parts));
+    planListApart(size, heightFor(size.width, count, parts), needs.listWidth);
   if (apart) {
-    const rest = planKind(apart.rest, count, clients, parts, { ...needs, hasStoreList: false });
+    const without = { ...needs, hasStoreList: false, gainedWidth: apart.gainedWidth };
+    const rest = planKind(apart.rest, count, clients, parts, without);
     return { ...rest, ...size, storeList: apart.storeList };
   }
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {

@@ -48,7 +48,7 @@ export function planRing(
   count: number,
   clients: number,
   parts: StageParts,
-  { hasStoreList, hasFewKeys, listLines, lastClient = clients, cast }: Needs = {},
+  { hasStoreList, hasFewKeys, listLines, listWidth, lastClient = clients, cast }: Needs = {},
 ): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
@@ -68,7 +68,7 @@ export function planRing(
     const tables =
       table &&
       (hasList
-        ? planLogsAndList(table, count, wanted, listLines)
+        ? planLogsAndList(table, count, wanted, listLines, listWidth)
         : planTables(table, count, wanted));
     // A small ring has no room inside for the stamp of a harm.
     const banner =

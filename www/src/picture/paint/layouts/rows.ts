@@ -84,7 +84,7 @@ export function planRows(
   size: Size,
   count: number,
   { style = DEFAULT_STYLE, stores, requests }: StageParts,
-  { order, hasBoard, hasAxis, hasEvidence, aliasLength = 0, cast }: Needs,
+  { order, hasBoard, hasAxis, hasEvidence, aliasLength = 0, cast, gainedWidth = 0 }: Needs,
 ): Layout {
   const { width, height } = size;
   const { band, margin, top } = planBand(size, style, cast);
@@ -104,15 +104,16 @@ export function planRows(
     // Beside a time axis, the discs hold the stores.
     hasAxis ? Math.max(measures.radiusMax, AXIS_RADIUS) : measures.radiusMax,
   );
+  const usualWidth = width - gainedWidth;
   // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
-  const hasMenus = roomFor.includes("menus") && width >= MENUS.from;
+  const hasMenus = roomFor.includes("menus") && usualWidth >= MENUS.from;
   const isCrowded =
     roomFor.includes("evidence") &&
     hasEvidence &&
     measures === PHONE &&
     rowHeight < CROWDED.rowBelow;
   const { gutter: share, chipInset } = isCrowded ? CROWDED : measures;
-  const gutter = hasMenus ? MENUS.width : Math.min(GUTTER_MAX, share * width);
+  const gutter = hasMenus ? MENUS.width : Math.min(GUTTER_MAX, share * usualWidth);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
   const y = Math.round(top + Math.max(lead, (room - count * rowHeight) / 2));
   // A stage beyond its full size is scaled up, so cells that grew further would shrink again in a wider window.
@@ -120,7 +121,7 @@ export function planRows(
   const cellHeight = Math.round(
     Math.min(measures.cellMax, shares.cell * Math.min(rowHeight, fullRow)),
   );
-  const hasRoles = roomFor.includes("roles") && width >= ROLE.from;
+  const hasRoles = roomFor.includes("roles") && usualWidth >= ROLE.from;
   const area = { x, y, w: width - x - margin - measures.end, h: HEADER + count * rowHeight };
   const footerX = width < ROLE.from ? 2 * margin : x;
   const logs: LogsPlan = {

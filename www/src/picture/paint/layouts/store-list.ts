@@ -1,17 +1,18 @@
 /** Finds room for the list of keys. The stage keeps its size, and the logs give way before the ring. */
 import { clamp, FOOTER, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
 import type { StageParts } from "../look.js";
+import { TWO_COLUMNS_FROM } from "../store/arrange.js";
 import { FULL_HEIGHT, planTables, tablesHeight } from "./tables.js";
 
-/** These heights hold the heading and three, five, ten and fourteen lines. */
-const LIST_HEIGHT = { least: 78, fair: 112, good: 232, most: 312 };
+/** These heights hold the heading and three, five, ten and fourteen lines. Ten leave five rows of logs their stacked cells. */
+const LIST_HEIGHT = { least: 78, fair: 112, good: 227, most: 312 };
 const LIST_HEADING = 30;
 const LIST_LINE = 20;
 const GAP = 6;
-/** Beside the list, the logs keep their names and their last few entries. */
-const BESIDE_LOGS = { from: 310, logsMin: 132, share: 0.6 };
-/** The list beside or below a layout that is not a ring. */
-const APART = { besideFrom: 960, width: 350, heightShare: 0.28 };
+/** Beside the list, the logs keep their names and their last two commands. */
+const BESIDE_LOGS = { from: 310, logsMin: 148, listMin: 164, share: 0.525 };
+/** The list beside or below a layout that is not a ring. Its least width holds the names of replicas that are behind. */
+const APART = { besideFrom: 960, least: 190, width: 350, heightShare: 0.28 };
 
 /** Divides the tables' area between the logs and the list. Returns `undefined` if it cannot hold both. */
 export function planLogsAndList(
@@ -19,18 +20,21 @@ export function planLogsAndList(
   count: number,
   parts: StageParts,
   lines = Infinity,
+  contentWidth = Infinity,
 ): Pick<Layout, "logs" | "storeList"> | undefined {
   const wanted = { ...parts, stores: false };
   const spare = area.h - GAP - tablesHeight(count, wanted, "least");
   if (parts.logs && spare < LIST_HEIGHT.fair && area.w >= BESIDE_LOGS.from && count <= LINKED_MAX) {
-    return sideBySide(area, count, wanted);
+    return sideBySide(area, count, wanted, contentWidth);
   }
   if (spare < LIST_HEIGHT.least) {
     return undefined;
   }
   // Any height beyond the full one goes to the list, and then stays free.
   const usual = Math.min(Math.round(area.h), FULL_HEIGHT);
-  const share = Math.min(listHeight(usual, count, wanted), LIST_HEADING + lines * LIST_LINE);
+  const columns = area.w >= Math.max(TWO_COLUMNS_FROM, 2 * contentWidth) ? 2 : 1;
+  const needed = Math.max(LIST_HEIGHT.fair, LIST_HEADING + Math.ceil(lines / columns) * LIST_LINE);
+  const share = Math.min(listHeight(usual, count, wanted), needed);
   const above = parts.logs ? usual - GAP - share : 0;
   const h = Math.floor(Math.min(LIST_HEIGHT.most, area.h - GAP - above));
   const y = Math.round(area.y + (area.h - above - GAP - h) / 2);
@@ -51,8 +55,10 @@ function listHeight(height: number, count: number, wanted: StageParts): number {
 }
 
 /** Folds the logs to make room beside them. Their legend or map keeps the full width. */
-function sideBySide(area: Rect, count: number, wanted: StageParts) {
-  const w = Math.floor(Math.min(BESIDE_LOGS.share * area.w, area.w - BESIDE_LOGS.logsMin - GAP));
+function sideBySide(area: Rect, count: number, wanted: StageParts, contentWidth: number) {
+  const { logsMin, listMin, share } = BESIDE_LOGS;
+  const most = Math.min(share * area.w, area.w - logsMin - GAP);
+  const w = Math.floor(Math.min(most, Math.max(listMin, contentWidth)));
   const { logs } = planTables({ ...area, w: area.w - w - GAP }, count, wanted);
   return (
     logs && {
@@ -70,16 +76,22 @@ function sideBySide(area: Rect, count: number, wanted: StageParts) {
 export function planListApart(
   { width, height }: Size,
   leastHeight: number,
-): { rest: Size; storeList: Rect } | undefined {
+  contentWidth = Infinity,
+): { rest: Size; storeList: Rect; gainedWidth: number } | undefined {
   if (width >= APART.besideFrom) {
-    const x = Math.round(width - APART.width - MARGIN);
+    const w = clamp(APART.least, contentWidth, APART.width);
+    const x = Math.round(width - w - MARGIN);
     const h = Math.min(LIST_HEIGHT.most, height - 2 * MARGIN);
-    const storeList = { x, y: Math.round((height - h) / 2), w: APART.width, h };
-    return { rest: { width: x - GAP, height }, storeList };
+    const storeList = { x, y: Math.round((height - h) / 2), w, h };
+    return { rest: { width: x - GAP, height }, storeList, gainedWidth: APART.width - w };
   }
   const h = Math.floor(Math.min(APART.heightShare * height, height - leastHeight - GAP));
   const y = Math.floor(height - h - GAP);
   return h < LIST_HEIGHT.least
     ? undefined
-    : { rest: { width, height: y }, storeList: { x: MARGIN, y, w: width - 2 * MARGIN, h } };
+    : {
+        rest: { width, height: y },
+        storeList: { x: MARGIN, y, w: width - 2 * MARGIN, h },
+        gainedWidth: 0,
+      };
 }

@@ -5,7 +5,7 @@
  */
 import members from "../../../../../src/text/en/majorities.json" with { type: "json" };
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import { spaced } from "../../../base/text/notation.js";
+import { keyIn, spaced } from "../../../base/text/notation.js";
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
@@ -26,12 +26,18 @@ const TERM_SIZE = { ofHeight: 0.22, alone: 0.3, bold: 0.46, ofWidth: 0.75, least
 const COMMAND_SIZE = { ofHeight: 0.62, ofWidth: 0.94, good: 13, most: 24, plainMost: 14 };
 /** A command is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.2;
+/** A command that is no wider than this in the smallest letters is neither broken nor cut short. */
+export const SHORT_COMMAND = 40;
+/** The height in which a command can have two lines. */
+export const TWO_LINES = 24;
 const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
 
 export interface Cell extends Entry {
   /** An entry is struck out if it can never be committed. */
   readonly state: "committed" | "struck" | keyof typeof DASHES;
   readonly isSkipped?: boolean | undefined;
+  /** True if the term is a bare digit even in a large cell, because it is one in the cell's neighbours. */
+  readonly hasBareTerm?: boolean;
 }
 
 export function cellOf(
@@ -95,9 +101,10 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
     brush.faded(0.35, () => brush.bar(Math.round(x + tab), y + 0.2 * h, 1, 0.6 * h, ink));
     writeCommand(brush, { ...box, x: x + tab, w: w - tab }, cell, ink);
   } else {
-    const row = Math.max(TERM_ROW.least, TERM_ROW.share * h);
+    const row = h - commandHeight(h);
     const termInk = drawTab(w, row, [corner, corner, 0, 0]);
-    const named = style !== "bold" && spellsTerm(box) ? [say(words.term, { term })] : [];
+    const isSpelled = style !== "bold" && !cell.hasBareTerm && spellsTerm(box);
+    const named = isSpelled ? [say(words.term, { term })] : [];
     brush.font("center", 400, sized(h, TERM_SIZE.ofHeight));
     const caption = brush.firstFitting(named, w - 4) ?? term;
     brush.squeezed(caption, x + w / 2, y + row / 2 + 1, termInk, w - 2);
@@ -106,6 +113,19 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   if (cell.isSkipped) {
     drawSkipMark(brush, box, ink);
   }
+}
+
+/** Returns the height that a cell leaves to its command below its term. */
+export function commandHeight(h: number): number {
+  return h - Math.max(TERM_ROW.least, TERM_ROW.share * h);
+}
+
+/** Splits a command before its “=”, unless it is short. The brush must have the command's font, in the least size. */
+export function brokenCommand(brush: Brush, command: string): string[] | undefined {
+  const key = keyIn(command);
+  return key !== undefined && brush.width(command) > SHORT_COMMAND
+    ? [key, command.slice(key.length)]
+    : undefined;
 }
 
 export function cornerOf({ w, h }: Pick<Rect, "w" | "h">): number {
@@ -165,18 +185,27 @@ function writeCommand(
   const lists = command.split(/(?=→)/);
   // A bare list of names does not say what it is a list of.
   const caption = lists.length === 1 && brush.width(members.voters) <= room ? [members.voters] : [];
-  const whole = learners ? named : hasTwoLines ? [...caption, ...lists] : [roomy];
+  // Each of two lines has half the height, so a command is broken only if that gives it larger letters.
+  const half = clamp(TEXT_MIN, (TEXT_MIN * h) / TWO_LINES, full);
+  const sizeFor = (width: number) => (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / width;
+  const isCramped = sizeFor(brush.width(roomy)) < Math.min(COMMAND_SIZE.good, Math.floor(half));
+  const broken = !isPlain && h >= TWO_LINES && isCramped && brokenCommand(brush, command);
+  const whole = learners ? named : hasTwoLines ? [...caption, ...lists] : broken || [roomy];
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
   const lines =
     isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
   const most = isPlain ? Math.min(COMMAND_SIZE.plainMost, full / Math.sqrt(lines.length)) : full;
-  const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));
+  const size = Math.floor(clamp(TEXT_MIN, sizeFor(widest), broken ? half : most));
   brush.font("center", weight, size, isNoOp);
+  // Two lines fill the height, so they leave a pixel for the descenders.
+  const middle = y + h / 2 - (broken ? 1 : 0);
   for (const [at, line] of lines.entries()) {
+    // Long keys often begin alike, so one on a line of its own keeps its end.
+    const isKey = broken && at === 0;
     brush.squeezed(
-      brush.fittedPair(line, SQUEEZE * room),
+      isKey ? brush.fittedEnds(line, SQUEEZE * room) : brush.fittedPair(line, SQUEEZE * room),
       x + w / 2,
-      y + h / 2 + (at - (lines.length - 1) / 2) * size,
+      middle + (at - (lines.length - 1) / 2) * size,
       ink,
       room,
     );

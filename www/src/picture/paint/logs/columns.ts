@@ -1,11 +1,11 @@
 /**
- * Divides the width of the logs among their indices. When space is short, commands go before
- * columns do: older entries shrink to their terms, and only then are entries folded away.
+ * Chooses the indices that get a column, and the columns that show their commands. When space is
+ * short, values are shortened, then older entries shrink to their terms, and then they are folded away.
  */
 
 import { clamp, type LogsPlan, type Rect } from "../layout.js";
 import type { LogWindow } from "../look.js";
-import { STACKED_HEIGHT, TERM_PADDING } from "./cells.js";
+import { type CommandPitches, sharedPitches, sum } from "./pitches.js";
 import type { Pane } from "./window.js";
 
 export interface Column {
@@ -36,9 +36,12 @@ export interface ColumnNeeds {
   readonly named: readonly number[];
   /** The first index at which the logs conflict. It keeps its commands after the named ones, if no entry is folded away. */
   readonly conflict?: number | undefined;
-  /** The widths of the widest term and command. The latter is 0 if no command can be shown. */
+  /** The number of the latest entries whose commands matter more than the columns of older ones. */
+  readonly latest: number;
+  /** The width of the widest term. */
   readonly termWidth: number;
-  readonly commandWidth: number;
+  /** Measures the commands at an index. It is `undefined` if no command can be shown. */
+  readonly measure: ((index: number) => CommandPitches) | undefined;
   /** The room after the columns, for the tags of replicas that lack a majority. */
   readonly tagWidth?: number;
   readonly window: LogWindow;
@@ -50,14 +53,28 @@ const COLUMNS_WANTED = 12;
 const COLUMNS_MIN = 3;
 /** A column with only a term: its least room around the digits, and its usual width as a share of its height. */
 const NARROW = { padding: 5, share: 0.6, least: 23, most: 36, widest: 1.3 };
-const WORDED = { padding: 6, widest: 2.7 };
-/** While entries compete for room, a command gets at most this width, or this share of the table if that is more. */
-const LONG_COMMAND = { width: 78, share: 0.25 };
+/** Beside commands, such a column shrinks to this room around the digits, or this share of its height. */
+const TIGHT = { padding: 8, share: 0.4 };
+/** Spare room widens a column with commands up to this multiple of its height. */
+const WORDED_WIDEST = 2.7;
 const GAP = { share: 0.08, least: 2, most: 10 };
 /** The width of a fold at either end of the table. */
 const END_FOLD = 14;
 /** The most named entries that keep their commands in a folded log. */
 const NAMED_MAX = 2;
+/** A folded log keeps room for a chosen entry and the one after it. */
+const PANE_MIN = 2;
+
+/** The columns before they have their widths. */
+interface Choice {
+  readonly panes: readonly Pane[];
+  /** The width for those columns, without the folds at the ends. */
+  readonly room: number;
+  /** The least pitch of a column. */
+  readonly bare: number;
+  /** The indices that get their commands while there is room, the most important first. */
+  readonly wanted: readonly number[];
+}
 
 /** `choose` picks the indices for a given number of columns, if not all can be shown. */
 export function planColumns(
@@ -65,52 +82,48 @@ export function planColumns(
   needs: ColumnNeeds,
   choose: (count: number) => Pane[],
 ): Columns {
-  const { last, termWidth, commandWidth, tagWidth = 0, window } = needs;
-  const left = plan.area.x + plan.labelWidth;
-  const room = plan.area.w - plan.labelWidth - plan.storeWidth - tagWidth;
-  const least = termWidth + NARROW.padding;
-  const usual = clamp(NARROW.least, NARROW.share * plan.cellHeight, NARROW.most);
-  const narrow = Math.max(least, Math.min(usual, Math.floor(room / COLUMNS_WANTED)));
-  const beside = plan.cellHeight < STACKED_HEIGHT ? termWidth + TERM_PADDING : 0;
-  const around = WORDED.padding + beside;
-  const longest = Math.max(
-    LONG_COMMAND.width,
-    LONG_COMMAND.share * room,
-    Math.floor(room / Math.max(1, last)) - around,
-  );
-  const wide =
-    commandWidth > 0
-      ? Math.max(usual + 1, Math.floor(Math.min(commandWidth, longest)) + around)
-      : undefined;
-  if (window.zoom === 1 && (window.first ?? 1) === 1 && last * narrow <= room) {
-    // The other columns give up their comfort before a named entry loses its command.
-    const named = Math.min(NAMED_MAX, new Set(needs.named).size);
-    const spare = Math.floor((room - named * (wide ?? 0)) / Math.max(1, last - named));
-    const bare = named > 0 ? clamp(narrow, spare, Math.max(least, usual)) : Math.max(least, usual);
-    const columns = fill(left, room, plan.cellHeight, bare, wide, needs);
-    return { columns, folds: [], panes: [{ first: 1, count: last, at: 0 }] };
+  const { last, named, measure } = needs;
+  const { panes, room, bare, wanted } = chooseColumns(plan, needs, choose);
+  // A fold between two panes takes the place of a column.
+  const places = panes.flatMap((pane) => [...(pane.at > 0 ? [undefined] : []), ...indicesIn(pane)]);
+  const inSight = [...new Set(wanted)].filter((index) => places.includes(index));
+  const worded = affordable(inSight, room - places.length * bare, bare, measure);
+  const claims = places.map((index = 0) => ({
+    pitches: worded.get(index),
+    isNamed: named.includes(index),
+  }));
+  const pitches = sharedPitches(claims, room, {
+    bare,
+    bareMost: Math.max(NARROW.least, NARROW.widest * plan.cellHeight),
+    even: Math.min(room / Math.max(COLUMNS_MIN, places.length), WORDED_WIDEST * plan.cellHeight),
+  });
+  const gap = gapOf(Math.min(...pitches));
+  const columns: Column[] = [];
+  const folds: Fold[] = [];
+  let x = plan.area.x + plan.labelWidth;
+  const omitUntil = (next: number, width: number) => {
+    const first = (columns.at(-1)?.index ?? 0) + 1;
+    if (first < next && first <= last) {
+      folds.push({ first, last: Math.min(last, next - 1), x, w: width - GAP.least });
+      x += width;
+    }
+  };
+  for (const pane of panes) {
+    omitUntil(pane.first, pitches[pane.at - 1] ?? END_FOLD);
+    for (const [at, index] of indicesIn(pane).entries()) {
+      const pitch = pitches[pane.at + at] ?? bare;
+      columns.push({ index, x, w: pitch - gap, isWorded: worded.has(index) });
+      x += pitch;
+    }
   }
-  // Only the reader can make commands matter more than columns: by zooming in, or by choosing an entry.
-  const isZoomed = window.zoom > 1 && wide !== undefined;
-  const wanted = Math.max(least, window.zoom * (isZoomed ? wide : narrow));
-  const worded = wide === undefined ? [] : [...new Set(needs.named)].slice(0, NAMED_MAX);
-  const extra = Math.ceil(Math.max(0, (wide ?? 0) - wanted));
-  const free = room - 2 * END_FOLD - worded.length * extra;
-  const count = Math.max(1, Math.floor(free / wanted));
-  return fold(
-    left,
-    Math.floor(free / count),
-    extra,
-    choose(count),
-    last,
-    (index) => isZoomed || worded.includes(index),
-  );
+  omitUntil(last + 1, END_FOLD);
+  return { columns, folds, panes };
 }
 
 /** Returns the columns for later entries, as many as fit into the rest of a row's strip. */
 export function spareColumns(columns: readonly Column[], strip: Rect): Column[] {
   const last = columns.at(-1);
-  const firstPitch = Math.floor(Math.min(strip.w / COLUMNS_MIN, WORDED.widest * strip.h));
+  const firstPitch = Math.floor(Math.min(strip.w / COLUMNS_MIN, WORDED_WIDEST * strip.h));
   const w = last?.w ?? firstPitch - gapOf(firstPitch);
   const gap = gapOf(w + gapOf(w));
   const left = last ? last.x + w + gap : strip.x;
@@ -123,69 +136,79 @@ export function spareColumns(columns: readonly Column[], strip: Rect): Column[] 
   }));
 }
 
-/** Gives every index a column, and as many as possible their commands. */
-function fill(
-  left: number,
-  room: number,
-  height: number,
-  narrow: number,
-  wide: number | undefined,
-  { last, named, conflict }: ColumnNeeds,
-): Column[] {
-  const indices = Array.from({ length: last }, (_, at) => at + 1);
-  const count =
-    wide === undefined
-      ? 0
-      : clamp(0, Math.floor((room - last * narrow) / Math.max(1, wide - narrow)), last);
-  const urgent = named.concat(conflict ?? []).filter((index) => index <= last);
-  const worded = [...new Set([...urgent, ...indices.toReversed()])].slice(0, count);
-  const even = Math.min(room / Math.max(COLUMNS_MIN, last), WORDED.widest * height);
-  const wordedPitch = Math.max(wide ?? 0, count === last ? even : 0);
-  const barePitch =
-    count === last
-      ? wordedPitch
-      : Math.min(
-          (room - count * wordedPitch) / (last - count),
-          Math.max(narrow, NARROW.widest * height),
-        );
-  let x = left;
-  return indices.map((index) => {
-    const isWorded = worded.includes(index);
-    const pitch = Math.floor(isWorded ? wordedPitch : barePitch);
-    x += pitch;
-    return { index, x: x - pitch, w: pitch - gapOf(barePitch), isWorded };
-  });
+function chooseColumns(
+  plan: LogsPlan,
+  needs: ColumnNeeds,
+  choose: (count: number) => Pane[],
+): Choice {
+  const { last, conflict, termWidth, measure, tagWidth = 0, window } = needs;
+  const room = plan.area.w - plan.labelWidth - plan.storeWidth - tagWidth;
+  const least = termWidth + NARROW.padding;
+  const usual = clamp(NARROW.least, NARROW.share * plan.cellHeight, NARROW.most);
+  const narrow = Math.floor(Math.max(least, Math.min(usual, room / COLUMNS_WANTED)));
+  const tight = Math.floor(
+    Math.min(narrow, Math.max(termWidth + TIGHT.padding, TIGHT.share * plan.cellHeight)),
+  );
+  const named = [...new Set(needs.named)].slice(0, NAMED_MAX);
+  const newest = (count: number) =>
+    indicesIn({ first: last - count + 1, count })
+      .filter((index) => index > 0)
+      .reverse();
+  // The latest commands must all fit beside a fold. The entries before them keep the rest.
+  const urgent = window.zoom === 1 && needs.latest > 0 ? [...named, ...newest(needs.latest)] : [];
+  const kept = affordable([...new Set(urgent)], room - END_FOLD, 0, measure);
+  const extra = (form: keyof CommandPitches) =>
+    sum([...kept.values()].map((pitches) => Math.max(0, pitches[form] - tight)));
+  const fitsAll = last * (kept.size > 0 ? tight : narrow) + extra("least") <= room;
+  if (window.zoom === 1 && (window.first ?? 1) === 1 && fitsAll) {
+    const wanted = [...needs.named, ...(conflict ? [conflict] : []), ...newest(last)];
+    return { panes: [{ first: 1, count: last, at: 0 }], room, bare: tight, wanted };
+  }
+  if (kept.size > 0) {
+    // Since a fold is needed anyway, it also makes room for the values.
+    const count = Math.floor((room - END_FOLD - extra("whole")) / tight);
+    const panes = choose(Math.max(PANE_MIN, kept.size, count));
+    const shown = panes.flatMap(indicesIn).filter((index) => index <= last);
+    const ends = Number(shown[0] !== 1) + Number(shown.at(-1) !== last);
+    const wanted = [...named, ...shown.reverse()];
+    return { panes, room: room - ends * END_FOLD, bare: tight, wanted };
+  }
+  // The reader can give all columns their commands by zooming in, or one by choosing its entry.
+  const widest = (indices: readonly number[]) =>
+    Math.max(0, ...indices.map((index) => measure?.(index).good ?? 0));
+  const isZoomed = window.zoom > 1 && measure !== undefined;
+  const base = isZoomed ? Math.max(narrow, widest(newest(COLUMNS_WANTED))) : narrow;
+  const pitch = Math.floor(Math.max(least, window.zoom * base));
+  const inner = room - 2 * END_FOLD;
+  const forNamed = named.length * Math.max(0, widest(named) - pitch);
+  const count = Math.max(1, Math.floor((inner - forNamed) / pitch));
+  const panes = choose(count);
+  const wanted = isZoomed ? panes.flatMap(indicesIn) : named;
+  return { panes, room: inner, bare: Math.min(pitch, Math.floor(inner / count)), wanted };
 }
 
-/** Gives the panes their columns, `extra` wider if worded, with a fold wherever indices are omitted. */
-function fold(
-  left: number,
-  pitch: number,
-  extra: number,
-  panes: readonly Pane[],
-  last: number,
-  hasWords: (index: number) => boolean,
-): Columns {
-  const columns: Column[] = [];
-  const folds: Fold[] = [];
-  const w = pitch - gapOf(pitch);
-  let [x, index] = [left, 1];
-  const omitUntil = (next: number, room: number) => {
-    if (index < next && index <= last) {
-      folds.push({ first: index, last: Math.min(last, next - 1), x, w: room - GAP.least });
-      x += room;
+/** Measures the first of some indices, as long as `spare` can widen their columns from `bare` to hold their commands. */
+function affordable(
+  indices: readonly number[],
+  spare: number,
+  bare: number,
+  measure: ColumnNeeds["measure"],
+): Map<number, CommandPitches> {
+  const worded = new Map<number, CommandPitches>();
+  let rest = spare;
+  for (const index of indices) {
+    const pitches = measure?.(index);
+    rest -= Math.max(0, (pitches?.least ?? 0) - bare);
+    if (!pitches || rest < 0) {
+      break;
     }
-  };
-  for (const { first, count, at } of panes) {
-    omitUntil(first, at === 0 ? END_FOLD : pitch);
-    for (index = first; index < first + count; index += 1) {
-      const isWorded = hasWords(index);
-      columns.push({ index, x, w: isWorded ? w + extra : w, isWorded });
-      x += isWorded ? pitch + extra : pitch;
-    }
+    worded.set(index, pitches);
   }
-  omitUntil(last + 1, END_FOLD);
-  return { columns, folds, panes };
+  return worded;
+}
+
+function indicesIn({ first, count }: Pick<Pane, "first" | "count">): number[] {
+  return Array.from({ length: count }, (_, at) => first + at);
 }
 
 function gapOf(pitch: number): number {

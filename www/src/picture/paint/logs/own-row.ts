@@ -27,6 +27,7 @@ import {
   drawMatchMark,
   drawNextMark,
   drawSnapshot,
+  spellsTerm,
   type TermStyle,
 } from "./cells.js";
 import { spareColumns } from "./columns.js";
@@ -45,7 +46,7 @@ type OwnRow = ReturnType<typeof ownRow>;
 /** Returns everything that the row shows, as plain data. */
 export function ownRow(
   replica: Replica,
-  { columns }: GridRow,
+  { columns, strip }: GridRow,
   { panes, folds }: LogGrid,
   { scene, look, layout }: Picture,
 ) {
@@ -96,6 +97,7 @@ export function ownRow(
     last: replica.log?.last,
     isFolded: folds.length > 0,
     termStyle,
+    hasBareTerm: columns.some(({ w, isWorded }) => isWorded && !spellsTerm({ w, h: strip.h })),
     store: storeBox && {
       box: storeBox,
       lines:
@@ -158,7 +160,8 @@ export function drawOwnRow(
   for (const [at, { x, w }] of row.columns.entries()) {
     const cell = content.cells[at];
     if (cell) {
-      drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.termStyle);
+      const { hasBareTerm, termStyle } = content;
+      drawCell(brush, { x, y: strip.y, w, h: strip.h }, { ...cell, hasBareTerm }, termStyle);
     }
   }
   const ending = brush

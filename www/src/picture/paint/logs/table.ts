@@ -3,10 +3,9 @@
  * differences between logs are visible. In a large cluster, replicas share rows.
  */
 import type { Brush } from "../../canvas/brush.js";
-import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import { evidenceOf } from "../../scene/harm.js";
 import { lastIndexOf, lastTermOf, summaryOf } from "../../scene/logs.js";
-import type { LogsSummary, Scene } from "../../scene/scene.js";
+import type { LogsSummary } from "../../scene/scene.js";
 import { watchedIn } from "../../scene/subject.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
@@ -14,6 +13,7 @@ import { HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
 import { FOLLOWING } from "../look.js";
 import { spellsTerm } from "./cells.js";
 import { planColumns } from "./columns.js";
+import { commandRuler } from "./command-room.js";
 import { LogGrid } from "./grid.js";
 import { drawIndices, drawLogLegend, drawSkipLegend, drawTitle } from "./headings.js";
 import { drawLogMap, placeMap } from "./map.js";
@@ -25,10 +25,8 @@ import { RowSharing, type SharedRow } from "./rows.js";
 import { drawSharedRow, drawSharingHint, sharedRow } from "./shared-row.js";
 import { CalmPanes, type Heads } from "./window.js";
 
-/** The room for a command, and the size of its letters in a table that is at least `roomyFrom` wide. */
-const COMMAND = { least: 24, unknown: 48, size: 14, roomyFrom: 440 };
-/** The number of entries at the end of each log whose commands are measured. */
-const MEASURED_MAX = 40;
+/** The number of the latest entries that keep their commands, even if older entries must be folded away. */
+const LATEST = { usual: 5, besideList: 2 };
 
 export class LogTable {
   readonly #panes = new CalmPanes();
@@ -127,12 +125,14 @@ export class LogTable {
     const { window = FOLLOWING, playing = false } = look;
     const { replicas } = scene;
     const highestTerm = Math.max(0, ...replicas.map((replica) => lastTermOf(replica) ?? 0));
+    const termWidth = Math.ceil(brush.font("center", 700).width(String(highestTerm)));
     const needs = {
       last: heads.last,
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       conflict: heads.differ?.first,
-      termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
-      commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, plan, scene),
+      latest: latestIn(plan, picture, heads),
+      termWidth,
+      measure: plan.shared ? undefined : commandRuler(brush, plan, replicas, termWidth),
       tagWidth: roomForTags(brush, plan, picture),
       window,
     };
@@ -184,21 +184,18 @@ function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
   return { ...area, y: area.y + HEADER + place * rowHeight, h: rowHeight };
 }
 
-/** Returns the room that the logs' commands need, or 0 if their entries have none. */
-function commandWidthOf(brush: Brush, { area }: LogsPlan, { replicas }: Scene): number {
-  if (replicas.some(({ log }) => log && !log.entries)) {
-    return COMMAND.unknown;
+/** Returns the number of the latest entries whose commands matter more than the columns of older ones. */
+function latestIn(plan: LogsPlan, { scene, look, layout }: Picture, heads: Heads): number {
+  // The end of a long log moves too fast to be read.
+  if (scene.replicas.some(({ log }) => log && !log.entries)) {
+    return 0;
   }
-  const size = area.w >= COMMAND.roomyFrom ? COMMAND.size : TEXT_MIN;
-  let widest = 0;
-  for (const { log } of replicas) {
-    for (const { command = "", isConfiguration } of log?.entries?.slice(-MEASURED_MAX) ?? []) {
-      brush.font("center", command === "no-op" ? 400 : 700, size);
-      // A configuration has shorter forms, and must not widen all other entries.
-      widest = Math.max(widest, isConfiguration ? COMMAND.unknown : brush.width(command));
-    }
+  if (plan.isNarrow) {
+    return LATEST.besideList;
   }
-  return widest && Math.max(COMMAND.least, Math.ceil(widest));
+  // Terms show a conflict best. A caption or a lesson may speak of any entry.
+  const needsAll = heads.differ || heads.cut || look.hasCaption || !layout.style.logs.hasMap;
+  return needsAll ? 0 : LATEST.usual;
 }
 
 /** Keeps only the entries around the one that matters most, or else the newest. */

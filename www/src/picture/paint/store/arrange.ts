@@ -13,10 +13,10 @@ import { KEY_ORDER } from "../world/store-box.js";
 import { downTexts, holderTexts, newKeyText, omittedTexts, valueText } from "./phrases.js";
 
 const SMALL = { size: 12, pitch: 17, heading: 22, padding: 7, gap: 8 };
-const LARGE = { size: 14, pitch: 20, heading: 28, padding: 12, gap: 20 };
+const LARGE = { size: 14, pitch: 20, heading: 25, padding: 12, gap: 20 };
 const PITCH_MAX = 26;
 /** A list of this width gets a second column before it omits keys. */
-const TWO_COLUMNS_FROM = 520;
+export const TWO_COLUMNS_FROM = 520;
 const LARGE_FROM = { w: 480, h: 200 };
 /** A key or value that is no wider than this many Chinese characters wraps before it is cut short. */
 const WHOLE = { key: 12, value: 16 };
@@ -67,6 +67,22 @@ interface Draft extends Pick<ListRow, "key" | "versions"> {
 export function listFont(brush: Brush, kind: ListText["kind"], size: number): Brush {
   const isBold = kind === "title" || kind === "key";
   return brush.font("left", isBold ? 700 : 400, size, kind === "absence" && hasItalics());
+}
+
+/** Returns the width in which each key has one line, while the replicas agree. */
+export function listWidthFor(brush: Brush, { rows, total, compared }: StoresSummary): number {
+  const { size, padding, gap } = SMALL;
+  const widest = (kind: ListText["kind"], texts: string[]) => {
+    listFont(brush, kind, size);
+    return Math.ceil(Math.max(0, ...texts.map((text) => brush.width(text))));
+  };
+  const keys = rows.map(({ key }) => valueText(key));
+  const values = rows.flatMap(({ versions }) => versions.flatMap(({ value }) => value ?? []));
+  const holders = [say(words.some, { count: total, total })];
+  const texts =
+    widest("key", keys) + widest("value", values.map(valueText)) + widest("holders", holders);
+  const note = widest("note", compared ? [say(words.partly_compared, { count: compared })] : []);
+  return Math.max(texts + 2 * gap, note) + 2 * padding;
 }
 
 export function arrangeList(brush: Brush, area: Rect, summary: StoresSummary): StoreList {

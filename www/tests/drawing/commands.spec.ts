@@ -1,0 +1,121 @@
+/** A log entry shows its command: how many do so in the laboratory, on a laptop and on a phone. */
+import { expect, test } from "@playwright/test";
+import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
+import { DetailCache } from "../../src/model/world/detail-cache.js";
+import type { Size } from "../../src/picture/paint/layout.js";
+import type { Look } from "../../src/picture/paint/look.js";
+import { zoomFor } from "../../src/picture/paint/stage.js";
+import { isIn, middleOf } from "../geometry/ink.js";
+import { illegible } from "../geometry/legibility.js";
+import { runFor, started } from "../geometry/moments.js";
+import { ARRANGEMENTS, type Drawn, draw, expectNoFaults } from "../geometry/pictures.js";
+import { stateOf } from "../geometry/state.js";
+import { untrue } from "../geometry/truth.js";
+
+/** The laboratory's stage in windows of 1366×768, with “Explain” closed, and of 390×664. */
+const LAPTOP = { width: 1302, height: 473 };
+const PHONE = { ring: { width: 374, height: 428 }, rows: { width: 374, height: 352 } };
+
+const LECTURE = "name=ann city=rome pet=cat x=1 y=2 name=bob x=3 pet=dog y=5 name=eve".split(" ");
+const TEN_KEYS =
+  "name=ann city=rome pet=cat team=red food=rice lang=rust room=a12 door=open mood=calm song=help".split(
+    " ",
+  );
+const ONE_KEY = "ann bob eve joe sam tom max amy ben zoe".split(" ").map((name) => `name=${name}`);
+const LONG = "colour=a rather long value here";
+
+/** Returns puts such as `x=1` that take the given keys in turns. */
+function short(count: number, keys: string): string[] {
+  return Array.from({ length: count }, (_, at) => `${keys[at % keys.length]}=${at % 10}`);
+}
+
+/** Draws a cluster whose logs hold a no-op and the puts, and checks that the picture is legible and true. */
+function drawn(puts: readonly string[], size: Size, layout: "ring" | "rows", look: Look = {}) {
+  const world = runFor(started({ replicas: 5 }), 500_000);
+  for (const [key = "", value = ""] of puts.map((put) => put.split("="))) {
+    world.apply({ request: { operation: { put: { key, value } } } });
+    runFor(world, 200_000);
+  }
+  const parts = ARRANGEMENTS[layout];
+  const details = new DetailCache((see) => see(world));
+  const frame = { view: world.view(), messages: [], nowUs: world.nowUs, recent: [] };
+  const zoom = zoomFor(size, 5, parts);
+  const picture = draw(
+    layout,
+    { width: size.width / zoom, height: size.height / zoom },
+    parts,
+    sceneOf(frame, details, { parts, comparesStores: true }),
+    { ...look, readEntries: entryReader(frame.view, details) },
+  );
+  expectNoFaults([picture], () => [
+    ...illegible(picture, /=|rather/),
+    ...untrue(picture, stateOf(world)),
+  ]);
+  world.free();
+  return picture;
+}
+
+/** Returns the text after the term in each of R1's cells that has any, without the spaces around “=”. */
+function commandsIn({ grid, texts }: Drawn): string[] {
+  const { columns = [], strip } = grid?.rowOf(1) ?? {};
+  return columns
+    .map(({ x, w }) => texts.filter(({ box }) => strip && isIn(middleOf(box), { ...strip, x, w })))
+    .map(([, ...lines]) => lines.map(({ mark }) => mark.text.replace(" = ", "=")).join(""))
+    .filter(Boolean);
+}
+
+function keysOf(commands: readonly string[]): string[] {
+  return commands.map((command) => command.replace(/[=…].*/, ""));
+}
+
+test("on a laptop, ten entries show their keys in the ring, and their whole commands in “Logs”", () => {
+  for (const puts of [LECTURE, TEN_KEYS, ONE_KEY]) {
+    const all = ["no-op", ...puts];
+    const [ring, rows] = [drawn(puts, LAPTOP, "ring"), drawn(puts, LAPTOP, "rows")];
+    expect.soft(keysOf(commandsIn(ring))).toEqual(keysOf(all));
+    expect.soft(commandsIn(rows)).toEqual(all);
+    for (const { storeList, layout } of puts === ONE_KEY ? [] : [ring, rows]) {
+      expect(storeList?.rows).toHaveLength(new Set(keysOf(puts)).size);
+      expect(layout.clients[0]).toBeDefined();
+    }
+  }
+});
+
+test("a long value is shortened, and costs no other entry its command", () => {
+  for (const puts of [LECTURE.with(7, LONG), TEN_KEYS.with(7, LONG)]) {
+    for (const layout of ["ring", "rows"] as const) {
+      const commands = commandsIn(drawn(puts, LAPTOP, layout));
+      expect.soft(keysOf(commands), layout).toEqual(keysOf(["no-op", ...puts]));
+      expect.soft(commands[8], layout).toMatch(/^colour.*…$/);
+    }
+  }
+});
+
+test("a phone shows the latest five short commands, or the latest two beside the list", () => {
+  for (const count of [5, 9, 10, 11, 16, 30]) {
+    const puts = short(count, "xy");
+    for (const layout of ["ring", "rows"] as const) {
+      const commands = commandsIn(drawn(puts, PHONE[layout], layout));
+      expect.soft(commands.slice(-5), `${count} in ${layout}`).toEqual(puts.slice(-5));
+    }
+  }
+  for (const puts of [short(6, "abcdef"), short(10, "abcdefghij"), short(30, "abcdef")]) {
+    const picture = drawn(puts, PHONE.ring, "ring");
+    expect(picture.storeList?.area.x).toBeGreaterThan(picture.layout.logs?.area.x ?? Infinity);
+    expect.soft(commandsIn(picture).slice(-2)).toEqual(puts.slice(-2));
+  }
+  const latest = commandsIn(drawn(ONE_KEY, PHONE.ring, "ring")).slice(-2);
+  expect.soft(keysOf(latest)).toEqual(["name", "name"]);
+});
+
+test("logs that are scrolled back show the commands there", () => {
+  const puts = short(30, "xy");
+  const picture = drawn(puts, PHONE.ring, "ring", { window: { first: 2, zoom: 1, row: 0 } });
+  const end = picture.grid?.rowOf(1)?.columns.at(-1)?.index ?? 0;
+  expect(commandsIn(picture).slice(-4)).toEqual(puts.slice(end - 5, end - 1));
+});
+
+test("a figure's entries are not folded away for the sake of commands", () => {
+  const { grid } = drawn(short(11, "xy"), PHONE.rows, "rows", { hasCaption: true });
+  expect(grid?.columns).toBe(12);
+});
