@@ -5,6 +5,7 @@ import { DetailCache } from "../../src/model/world/detail-cache.js";
 import type { Size } from "../../src/picture/paint/layout.js";
 import type { Look } from "../../src/picture/paint/look.js";
 import { zoomFor } from "../../src/picture/paint/stage.js";
+import type { Replica } from "../../src/picture/scene/scene.js";
 import { isIn, middleOf } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { runFor, started } from "../geometry/moments.js";
@@ -38,7 +39,12 @@ function drawn(puts: readonly string[], size: Size, layout: "ring" | "rows", loo
   }
   const parts = ARRANGEMENTS[layout];
   const details = new DetailCache((see) => see(world));
-  const frame = { view: world.view(), messages: [], nowUs: world.nowUs, recent: [] };
+  const frame = {
+    view: world.view(),
+    messages: new Float64Array(),
+    nowUs: world.nowUs,
+    recent: [],
+  };
   const zoom = zoomFor(size, 5, parts);
   const picture = draw(
     layout,
@@ -55,9 +61,9 @@ function drawn(puts: readonly string[], size: Size, layout: "ring" | "rows", loo
   return picture;
 }
 
-/** Returns the text after the term in each of R1's cells that has any, without the spaces around “=”. */
-function commandsIn({ grid, texts }: Drawn): string[] {
-  const { columns = [], strip } = grid?.rowOf(1) ?? {};
+/** Returns the text after the term in each of a replica's cells that has any, without the spaces around “=”. */
+function commandsIn({ grid, texts }: Drawn, id = 1): string[] {
+  const { columns = [], strip } = grid?.rowOf(id) ?? {};
   return columns
     .map(({ x, w }) => texts.filter(({ box }) => strip && isIn(middleOf(box), { ...strip, x, w })))
     .map(([, ...lines]) => lines.map(({ mark }) => mark.text.replace(" = ", "=")).join(""))
@@ -113,6 +119,31 @@ test("logs that are scrolled back show the commands there", () => {
   const picture = drawn(puts, PHONE.ring, "ring", { window: { first: 2, zoom: 1, row: 0 } });
   const end = picture.grid?.rowOf(1)?.columns.at(-1)?.index ?? 0;
   expect(commandsIn(picture).slice(-4)).toEqual(puts.slice(end - 5, end - 1));
+});
+
+test("the entries at which long logs conflict show their commands", () => {
+  const logWith = (term: number, ...puts: string[]) => {
+    const entries = [
+      ...short(16, "xy").map((command) => ({ term: 1, command })),
+      ...puts.map((command) => ({ term, command })),
+    ];
+    return { last: entries.length, commit: 16, entries };
+  };
+  const replicas = [1, 2, 3, 4, 5].map(
+    (id): Replica => ({
+      id,
+      name: `R${id}`,
+      status: "running",
+      log: id === 1 ? logWith(1, "z=9") : logWith(2, ...short(8, "xy")),
+    }),
+  );
+  for (const size of [LAPTOP, PHONE.ring]) {
+    const scene = { replicas, clients: [], messages: [], cuts: [] };
+    const picture = draw("conflict", size, ARRANGEMENTS.ring, scene);
+    expect(commandsIn(picture).at(-1)).toBe("z=9");
+    expect(commandsIn(picture, 2).at(-1)).toBe("y=7");
+    expect(picture.grid?.cell(1, 16)).toBeDefined();
+  }
 });
 
 test("a figure's entries are not folded away for the sake of commands", () => {

@@ -10,7 +10,7 @@ const LIST_HEADING = 30;
 const LIST_LINE = 20;
 const GAP = 6;
 /** Beside the list, the logs keep their names and their last two commands. */
-const BESIDE_LOGS = { from: 310, logsMin: 148, listMin: 164, share: 0.525 };
+const BESIDE_LOGS = { from: 310, logsMin: 148, listMin: 164, listGood: 180, share: 0.5 };
 /** The list beside or below a layout that is not a ring. Its least width holds the names of replicas that are behind. */
 const APART = { besideFrom: 960, least: 190, width: 350, heightShare: 0.28 };
 
@@ -56,8 +56,8 @@ function listHeight(height: number, count: number, wanted: StageParts): number {
 
 /** Folds the logs to make room beside them. Their legend or map keeps the full width. */
 function sideBySide(area: Rect, count: number, wanted: StageParts, contentWidth: number) {
-  const { logsMin, listMin, share } = BESIDE_LOGS;
-  const most = Math.min(share * area.w, area.w - logsMin - GAP);
+  const { logsMin, listMin, listGood, share } = BESIDE_LOGS;
+  const most = Math.min(Math.max(listGood, share * area.w), area.w - logsMin - GAP);
   const w = Math.floor(Math.min(most, Math.max(listMin, contentWidth)));
   const { logs } = planTables({ ...area, w: area.w - w - GAP }, count, wanted);
   return (

@@ -34,7 +34,7 @@ export interface ColumnNeeds {
   readonly last: number;
   /** The indices that keep their commands longest, before the newest ones. */
   readonly named: readonly number[];
-  /** The first index at which the logs conflict. It keeps its commands after the named ones, if no entry is folded away. */
+  /** The first index at which the logs conflict, or just did. It keeps its commands after the named ones. */
   readonly conflict?: number | undefined;
   /** The number of the latest entries whose commands matter more than the columns of older ones. */
   readonly latest: number;
@@ -64,6 +64,8 @@ const END_FOLD = 14;
 const NAMED_MAX = 2;
 /** A folded log keeps room for a chosen entry and the one after it. */
 const PANE_MIN = 2;
+/** A conflict shows in the terms around it, so commands leave a longer log at least this many columns. */
+const CONFLICT_COLUMNS = 8;
 
 /** The columns before they have their widths. */
 interface Choice {
@@ -154,23 +156,30 @@ function chooseColumns(
     indicesIn({ first: last - count + 1, count })
       .filter((index) => index > 0)
       .reverse();
-  // The latest commands must all fit beside a fold. The entries before them keep the rest.
-  const urgent = window.zoom === 1 && needs.latest > 0 ? [...named, ...newest(needs.latest)] : [];
-  const kept = affordable([...new Set(urgent)], room - END_FOLD, 0, measure);
+  const conflicts = conflict === undefined ? [] : [conflict];
+  const aroundConflict = last <= COLUMNS_WANTED ? last : CONFLICT_COLUMNS;
+  // These commands take the room that they need. The other entries share the rest.
+  const urgent =
+    window.zoom === 1 && needs.latest > 0
+      ? [...new Set([...named, ...conflicts, ...newest(needs.latest)])]
+      : [];
+  const kept = conflict
+    ? affordable(urgent, room - END_FOLD - aroundConflict * tight, tight, measure)
+    : affordable(urgent, room - END_FOLD, 0, measure);
   const extra = (form: keyof CommandPitches) =>
     sum([...kept.values()].map((pitches) => Math.max(0, pitches[form] - tight)));
   const fitsAll = last * (kept.size > 0 ? tight : narrow) + extra("least") <= room;
   if (window.zoom === 1 && (window.first ?? 1) === 1 && fitsAll) {
-    const wanted = [...needs.named, ...(conflict ? [conflict] : []), ...newest(last)];
+    const wanted = [...needs.named, ...conflicts, ...newest(last)];
     return { panes: [{ first: 1, count: last, at: 0 }], room, bare: tight, wanted };
   }
   if (kept.size > 0) {
     // Since a fold is needed anyway, it also makes room for the values.
     const count = Math.floor((room - END_FOLD - extra("whole")) / tight);
-    const panes = choose(Math.max(PANE_MIN, kept.size, count));
+    const panes = choose(Math.max(conflict ? aroundConflict : PANE_MIN, kept.size, count));
     const shown = panes.flatMap(indicesIn).filter((index) => index <= last);
     const ends = Number(shown[0] !== 1) + Number(shown.at(-1) !== last);
-    const wanted = [...named, ...shown.reverse()];
+    const wanted = [...named, ...conflicts, ...shown.reverse()];
     return { panes, room: room - ends * END_FOLD, bare: tight, wanted };
   }
   // The reader can give all columns their commands by zooming in, or one by choosing its entry.

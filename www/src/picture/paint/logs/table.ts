@@ -129,8 +129,8 @@ export class LogTable {
     const needs = {
       last: heads.last,
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
-      conflict: heads.differ?.first,
-      latest: latestIn(plan, picture, heads),
+      conflict: plan.isNarrow ? undefined : (heads.differ?.first ?? heads.cut),
+      latest: latestIn(plan, picture),
       termWidth,
       measure: plan.shared ? undefined : commandRuler(brush, plan, replicas, termWidth),
       tagWidth: roomForTags(brush, plan, picture),
@@ -185,7 +185,7 @@ function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
 }
 
 /** Returns the number of the latest entries whose commands matter more than the columns of older ones. */
-function latestIn(plan: LogsPlan, { scene, look, layout }: Picture, heads: Heads): number {
+function latestIn(plan: LogsPlan, { scene, look, layout }: Picture): number {
   // The end of a long log moves too fast to be read.
   if (scene.replicas.some(({ log }) => log && !log.entries)) {
     return 0;
@@ -193,9 +193,8 @@ function latestIn(plan: LogsPlan, { scene, look, layout }: Picture, heads: Heads
   if (plan.isNarrow) {
     return LATEST.besideList;
   }
-  // Terms show a conflict best. A caption or a lesson may speak of any entry.
-  const needsAll = heads.differ || heads.cut || look.hasCaption || !layout.style.logs.hasMap;
-  return needsAll ? 0 : LATEST.usual;
+  // A caption or a lesson may speak of any entry.
+  return look.hasCaption || !layout.style.logs.hasMap ? 0 : LATEST.usual;
 }
 
 /** Keeps only the entries around the one that matters most, or else the newest. */
