@@ -82,7 +82,7 @@ export interface Draft extends RunKind {
   readonly hints: readonly string[];
   readonly ownSeed: boolean;
   /** The students' buttons for requests, if they no longer follow the run. */
-  readonly offers?: readonly Offer[] | undefined;
+  readonly buttons?: readonly Offer[] | undefined;
 }
 
 export function kindOf({ scenario, seed }: Recording) {
@@ -157,9 +157,9 @@ export function fileOf(basis: Basis, draft: Draft): string {
 
 /** Returns the offers of the draft's task. */
 export function offersOf({ recording }: Basis, draft: Draft): readonly Offer[] {
-  const { original, offers } = draft;
+  const { original, buttons } = draft;
   const own = original?.lesson.steps[original.step]?.task?.offers ?? [];
-  return offers ?? withRequests(own, recording, draft);
+  return buttons ?? withRequests(own, recording, draft);
 }
 
 /**

@@ -16,7 +16,7 @@ export interface HandedOut {
 
 /** Returns the draft with the offers that it has now, which further requests would otherwise change. */
 export function withFixedOffers(basis: Basis, draft: Draft): Draft {
-  return { ...draft, offers: offersOf(basis, draft) };
+  return { ...draft, buttons: offersOf(basis, draft) };
 }
 
 /**

@@ -442,7 +442,7 @@ export class RaftExerciseDialog extends Part {
     const last = this.draft;
     const typed = draftWith(values, this.#first);
     // Another task may need other offers than the one that was handed out.
-    const draft = taskOf(typed) === taskOf(this.#first) ? typed : { ...typed, offers: undefined };
+    const draft = taskOf(typed) === taskOf(this.#first) ? typed : { ...typed, buttons: undefined };
     const hasOwnText = this.#hasOwnText || this.#typing.values.say !== undefined;
     this.draft = hasOwnText || values.goal === "own" ? draft : withGoal(values.goal, draft);
     if (taskOf(draft) !== taskOf(last)) {
