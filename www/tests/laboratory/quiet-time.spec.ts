@@ -77,8 +77,7 @@ const UNHURRIED: Record<string, (lab: Laboratory) => unknown> = {
   "the switch off": ({ controller }) =>
     Object.assign(controller.platform, { wantsTours: () => false }),
   "a host's speed": ({ controller }) => Object.assign(controller, { speed: FIRST_SPEED }),
-  "the level “play”": ({ controller }) =>
-    Object.assign(controller.narrator, { room: { line: "on_demand" } }),
+  "the level “play”": ({ controller }) => controller.set({ room: { line: "on_demand" } }),
   "a workload": (lab) =>
     lab.apply({ set_workload: { workload: { clients: 1, operations_per_second: 1 } } }),
 };

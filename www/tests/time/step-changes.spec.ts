@@ -166,7 +166,7 @@ test("an action is no step while the run plays, while the narrator is on, or in 
   for (const prepare of [
     () => controller.play(),
     () => Object.assign(controller.pace, { speed: 0.1 }),
-    () => Object.assign(controller.narrator, { room: undefined }),
+    () => controller.set({ room: undefined }),
   ]) {
     controller.pace.speed = 1;
     lab.open("log-repair", 545_000);
