@@ -67,6 +67,12 @@ class Teacher {
     this.#learner.controller.requests.submit(operation, choices).catch(() => undefined);
   }
 
+  putHere(target: number, operation: Operation): void {
+    if (!this.#learner.controller.requests.divertPut(target, operation)) {
+      this.send(operation, { target });
+    }
+  }
+
   pressAtRandom(below: (limit: number) => number): void {
     const { controller, simulation } = this.#learner;
     const oneOf = <T>(all: readonly T[]) => all[below(all.length)] as T;
@@ -86,7 +92,7 @@ class Teacher {
     oneOf([
       () => this.send(put),
       () => this.send(put, { target: id }),
-      () => controller.requests.sendAt(id, { request: { operation: put } }),
+      () => this.putHere(id, put),
       () => this.send({ get: { key } }, { reads: oneOf(READS) }),
       () => this.send({ get: { key } }, { reads: oneOf(READS), target: id }),
       () => this.send({ delete: { key } }),
@@ -246,6 +252,33 @@ test(
     expect(make({ actions: 2 }).doubt).toBe(words.not_within);
     expect(make({ may: ["links"] }).doubt).toBe(words.not_within);
     expectSolved(learner, make({ actions: 3 }));
+  }),
+);
+
+test(
+  "with a put on the minority's side, only goals that survive a student's retry are called solvable",
+  withLearner((learner) => {
+    const teacher = new Teacher(learner, 1);
+    const old = teacher.leader;
+    learner.controller.attempt({ isolate: { replica: old } });
+    teacher.putHere(old, { put: { key: "x", value: "9" } });
+    teacher.wait(400_000);
+    expect(teacher.leader).not.toBe(old);
+    teacher.putHere(teacher.leader, { put: { key: "x", value: "2" } });
+    teacher.wait(1_000_000);
+    learner.controller.attempt({ rejoin: { replica: old } });
+    teacher.wait(1_000_000);
+    // The student's own client takes the put to the majority, where it stays.
+    expect(teacher.make("replaced", "x=9").doubt).toBe(words.not_repeated);
+    const solvable = [
+      teacher.make("uncommitted", "x=9"),
+      teacher.make("saved", "x=2"),
+      teacher.make("in_sync"),
+    ];
+    for (const made of solvable) {
+      learner.guide.resume();
+      expectSolved(learner, made, JSON.stringify(made.draft.goal));
+    }
   }),
 );
 
