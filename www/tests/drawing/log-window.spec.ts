@@ -141,6 +141,10 @@ test("while time runs, columns rest for half a second, and leave room for what c
   const next = panes.choose({ ...at(156), selected: 20 }, 12, FOLLOWING, true);
   expect(columnOf(next, 156)).toBeDefined();
   expect(columnOf(next, 159)).toBeDefined();
+  // Columns that no longer fit move at once, and a few columns still show the newest entry.
+  expect(panes.choose(at(157), 2, FOLLOWING, true)).toEqual([{ first: 156, count: 2, at: 0 }]);
+  now.mock.mockImplementation(() => 3 * CALM_MS);
+  expect(columnOf(panes.choose(at(170), 2, FOLLOWING, true), 170)).toBeDefined();
   now.mock.restore();
 });
 

@@ -38,6 +38,8 @@ export interface ColumnNeeds {
   readonly conflict?: number | undefined;
   /** The number of the latest entries whose commands matter more than the columns of older ones. */
   readonly latest: number;
+  /** True if entries that all fit as terms are not folded away for the latest commands. */
+  readonly keepsAll: boolean;
   /** The width of the widest term. */
   readonly termWidth: number;
   /** Measures the commands at an index. It is `undefined` if no command can be shown. */
@@ -78,12 +80,10 @@ interface Choice {
   readonly wanted: readonly number[];
 }
 
-/** `choose` picks the indices for a given number of columns, if not all can be shown. */
-export function planColumns(
-  plan: LogsPlan,
-  needs: ColumnNeeds,
-  choose: (count: number) => Pane[],
-): Columns {
+/** Picks the indices for `count` columns, if not all can be shown. Without their commands, `fitting` columns have room. */
+type ChoosePanes = (count: number, fitting?: number) => Pane[];
+
+export function planColumns(plan: LogsPlan, needs: ColumnNeeds, choose: ChoosePanes): Columns {
   const { last, named, measure } = needs;
   const { panes, room, bare, wanted } = chooseColumns(plan, needs, choose);
   // A fold between two panes takes the place of a column.
@@ -138,11 +138,7 @@ export function spareColumns(columns: readonly Column[], strip: Rect): Column[] 
   }));
 }
 
-function chooseColumns(
-  plan: LogsPlan,
-  needs: ColumnNeeds,
-  choose: (count: number) => Pane[],
-): Choice {
+function chooseColumns(plan: LogsPlan, needs: ColumnNeeds, choose: ChoosePanes): Choice {
   const { last, conflict, termWidth, measure, tagWidth = 0, window } = needs;
   const room = plan.area.w - plan.labelWidth - plan.storeWidth - tagWidth;
   const least = termWidth + NARROW.padding;
@@ -158,9 +154,10 @@ function chooseColumns(
       .reverse();
   const conflicts = conflict === undefined ? [] : [conflict];
   const aroundConflict = last <= COLUMNS_WANTED ? last : CONFLICT_COLUMNS;
+  const staysWhole = needs.keepsAll && last * narrow <= room;
   // These commands take the room that they need. The other entries share the rest.
   const urgent =
-    window.zoom === 1 && needs.latest > 0
+    window.zoom === 1 && needs.latest > 0 && !staysWhole
       ? [...new Set([...named, ...conflicts, ...newest(needs.latest)])]
       : [];
   const kept = conflict
@@ -175,8 +172,9 @@ function chooseColumns(
   }
   if (kept.size > 0) {
     // Since a fold is needed anyway, it also makes room for the values.
-    const count = Math.floor((room - END_FOLD - extra("whole")) / tight);
-    const panes = choose(Math.max(conflict ? aroundConflict : PANE_MIN, kept.size, count));
+    const beside = Math.floor((room - END_FOLD - extra("whole")) / tight);
+    const count = Math.max(conflict ? aroundConflict : PANE_MIN, kept.size, beside);
+    const panes = choose(count, Math.max(count, Math.floor((room - END_FOLD) / tight)));
     const shown = panes.flatMap(indicesIn).filter((index) => index <= last);
     const ends = Number(shown[0] !== 1) + Number(shown.at(-1) !== last);
     const wanted = [...named, ...conflicts, ...shown.reverse()];

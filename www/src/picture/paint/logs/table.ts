@@ -131,13 +131,21 @@ export class LogTable {
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       conflict: plan.isNarrow ? undefined : (heads.differ?.first ?? heads.cut),
       latest: latestIn(plan, picture),
+      // A caption may speak of any entry.
+      keepsAll: Boolean(look.hasCaption) && !plan.isNarrow,
       termWidth,
       measure: plan.shared ? undefined : commandRuler(brush, plan, replicas, termWidth),
       tagWidth: roomForTags(brush, plan, picture),
       window,
     };
-    const { columns, folds, panes } = planColumns(plan, needs, (count) =>
-      this.#panes.choose(plan.isNarrow ? singleRange(heads) : heads, count, window, playing),
+    const { columns, folds, panes } = planColumns(plan, needs, (count, fitting) =>
+      this.#panes.choose(
+        plan.isNarrow ? singleRange(heads) : heads,
+        count,
+        window,
+        playing,
+        fitting,
+      ),
     );
     const crowd = {
       replicas,
@@ -185,7 +193,7 @@ function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
 }
 
 /** Returns the number of the latest entries whose commands matter more than the columns of older ones. */
-function latestIn(plan: LogsPlan, { scene, look, layout }: Picture): number {
+function latestIn(plan: LogsPlan, { scene, layout }: Picture): number {
   // The end of a long log moves too fast to be read.
   if (scene.replicas.some(({ log }) => log && !log.entries)) {
     return 0;
@@ -193,8 +201,8 @@ function latestIn(plan: LogsPlan, { scene, look, layout }: Picture): number {
   if (plan.isNarrow) {
     return LATEST.besideList;
   }
-  // A caption or a lesson may speak of any entry.
-  return look.hasCaption || !layout.style.logs.hasMap ? 0 : LATEST.usual;
+  // A lesson may speak of any entry, and has no map that leads to it.
+  return layout.style.logs.hasMap ? LATEST.usual : 0;
 }
 
 /** Keeps only the entries around the one that matters most, or else the newest. */

@@ -4,6 +4,7 @@
  * and the inspected entry. The entries in between are folded away. The user can also pin the
  * columns.
  */
+import { clamp } from "../layout.js";
 import type { LogWindow } from "../look.js";
 
 /** The log indices that the log table tries to keep visible. */
@@ -97,21 +98,29 @@ export class CalmPanes {
   #held: { panes: Pane[]; heads: Heads; columns: number; window: LogWindow } | undefined;
   #movedMs = 0;
 
-  choose(heads: Heads, columns: number, window: LogWindow, playing: boolean): Pane[] {
+  /** `columns` is the wanted number, which may change with each entry. Held panes stay while they have at most `fitting`. */
+  choose(
+    heads: Heads,
+    columns: number,
+    window: LogWindow,
+    playing: boolean,
+    fitting = columns,
+  ): Pane[] {
     const held = this.#held;
     const nowMs = performance.now();
     const asked =
-      held?.columns !== columns ||
+      !held ||
+      held.columns > fitting ||
       held.window !== window ||
       held.heads.selected !== heads.selected ||
       held.heads.last > heads.last;
-    if (held && playing && !asked && nowMs - this.#movedMs < CALM_MS) {
+    if (playing && !asked && nowMs - this.#movedMs < CALM_MS) {
       return held.panes;
     }
     // Leave room for the entries that will arrive before the columns move again, so that they
     // appear in view.
-    const grown = held && playing && !asked ? heads.last - held.heads.last : 0;
-    const ahead = grown < TAIL_MIN ? 0 : Math.min(grown, columns - TAIL_MIN);
+    const grown = playing && !asked ? heads.last - held.heads.last : 0;
+    const ahead = grown < TAIL_MIN ? 0 : clamp(0, columns - TAIL_MIN, grown);
     const panes = choosePanes({ ...heads, last: heads.last + ahead }, columns, window);
     if (JSON.stringify(panes) !== JSON.stringify(held?.panes)) {
       this.#movedMs = nowMs;
