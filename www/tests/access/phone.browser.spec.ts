@@ -1,7 +1,17 @@
 /** Small screens and fingers. */
-import { call, expect, goTo, openPage, replica, speedUp, test } from "../cluster.js";
+import {
+  call,
+  expect,
+  goTo,
+  openAsVisitor,
+  openPage,
+  replica,
+  runFor,
+  speedUp,
+  test,
+} from "../cluster.js";
 import { boxOf, overlap, textsOf } from "../looks.js";
-import { MORE, opener, openMenu } from "../menus.mjs";
+import { MORE, opener, openMenu, use } from "../menus.mjs";
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
@@ -98,6 +108,25 @@ test("a finger operates the laboratory", async ({ sharedPage: page }) => {
     await expect(replica(cluster, 2)).toBeFocused();
     expect(await call(cluster, ({ controller }) => controller.state.status)).not.toContain(
       "Arrows",
+    );
+  });
+
+  await test.step("in a low window, the view “Logs” has room for the list of keys", async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await openAsVisitor(page);
+    await goTo(cluster, 500_000);
+    await call(cluster, (element) => {
+      for (const key of "xyz") {
+        element.apply({ request: { operation: { put: { key, value: "1" } } } });
+      }
+    });
+    await runFor(cluster, 1_000_000);
+    const stage = cluster.locator("raft-stage");
+    const { height } = await boxOf(stage);
+    await use(cluster, "Logs");
+    await expect.poll(async () => (await boxOf(stage)).height).toBe(height);
+    await expect(cluster.getByRole("toolbar", { name: "Store" }).getByRole("button")).toHaveCount(
+      3,
     );
   });
 });

@@ -226,7 +226,7 @@ export const laboratoryLayout = css`
     /* Keep “Play” on one screen with the stage, as far as the stage's least height allows. */
     .laboratory.full raft-stage {
       --_other-rows: 15.75rem;
-      flex-basis: calc(min(var(--_good-height, 33rem), 100svh - var(--_other-rows)) + var(--_added-height, 0px) - var(--_form-growth, 0px));
+      flex-basis: calc(min(max(var(--_good-height, 33rem), var(--_listed-height, 0px)), 100svh - var(--_other-rows)) + var(--_added-height, 0px) - var(--_form-growth, 0px));
     }
     .laboratory.full raft-flaw[shown] + raft-stage {
       --_other-rows: 19.25rem;

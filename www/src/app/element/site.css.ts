@@ -167,6 +167,10 @@ export const siteLayout = css`
     }
   }
   @container ${PHONE} {
+    /* Each view takes the height that the list of keys needs, if the window has it. */
+    .laboratory.site {
+      --_listed-height: 30rem;
+    }
     @media (height < 50em) {
       ${withoutFaults}
     }
