@@ -1,6 +1,7 @@
 /** The user's client knows only what it has heard, one press is one action, and each client shows its own answer. */
 import { readFileSync } from "node:fs";
 import formWords from "../../../src/text/en/form.json" with { type: "json" };
+import narratorWords from "../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Notice, Operation } from "../../pkg/raftarium.js";
 import { branchNameOf } from "../../src/base/text/branches.js";
 import { actionIn } from "../../src/base/text/events/journal.js";
@@ -72,6 +73,23 @@ for (const fault of ["crash", "isolate"] as const) {
     expect(follow(lab, put(2)).told.at(-1)).toBe("routine");
   });
 }
+
+test("a request's sentence distinguishes a frozen replica from one that is down", ({ lab }) => {
+  for (const [fault, sentence] of [
+    [{ crash: { replica: 2 } }, narratorWords.to_down],
+    [{ pause: { replica: 2 } }, narratorWords.to_frozen],
+  ] as const) {
+    begin(lab);
+    lab.tellLeader();
+    lab.apply(fault);
+    read(lab);
+    lab.submit(GET);
+    read(lab, "to_down");
+    expect(lab.controller.state.line?.text).toContain(
+      say(sentence, { request: "", replica: "R2" }),
+    );
+  }
+});
 
 test("a first request gains at most two sentences, and a later one is brief at the leader", ({
   lab,
@@ -182,7 +200,7 @@ test("“Put here” leaves a put on the minority's side, and the user's client 
   lab,
 }) => {
   const form = lab.form(() => "9");
-  const hint = () => minorityHint(lab.controller.state);
+  const hint = () => minorityHint(lab.controller.state)?.text;
   lab.goTo(500_000);
   lab.submit(put(1));
   wait(lab, 100_000);

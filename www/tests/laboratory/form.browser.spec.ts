@@ -21,6 +21,7 @@ import {
   test,
   view,
 } from "../cluster.js";
+import { boxOf } from "../looks.js";
 import { reopen } from "./screen.js";
 
 test("the form sends each kind of request", async ({ page }) => {
@@ -178,6 +179,35 @@ test("on a phone, the form keeps its one row, and shows what matters", async ({
     await expect(form.getByText(/^in [\d.]+\sms$/)).toBeInViewport({ ratio: 0.99 });
     // A screen reader gets the drawn answer, and no client that is not drawn.
     await expect(cluster.locator("[data-subject^=client]")).toHaveAccessibleName(/x\sis\s3/);
+  });
+
+  await test.step("the hint about a minority shows beside any request, and moves no control", async () => {
+    const cluster = await openElected(page);
+    const form = cluster.getByRole("form", { name: "Ask the cluster" });
+    const put = form.getByRole("button", { name: "Put" });
+    const hint = form.locator(".minority");
+    const state = form.locator(".brief, output:not(.brief + output)");
+    const places = () =>
+      Promise.all([put, cluster.getByRole("button", { name: "Play", exact: true })].map(boxOf));
+    await put.click();
+    await runFor(cluster, 100_000);
+    const before = await places();
+    const expectBoth = async (text: string) => {
+      await expect(state).toContainText(text);
+      await expect(hint).toBeInViewport({ ratio: 0.99 });
+      const [row, above, below] = [await boxOf(form), await boxOf(state), await boxOf(hint)];
+      expect(above.y).toBeGreaterThanOrEqual(row.y - 5);
+      expect(above.y + above.height).toBeLessThanOrEqual(below.y + 0.5);
+      expect(below.y + below.height).toBeLessThanOrEqual(row.y + row.height + 5);
+      expect(await places()).toEqual(before);
+    };
+    await call(cluster, (element) => element.apply({ partition: { groups: [[1, 2]] } }));
+    await expectBoth("Saved");
+    await put.click();
+    await runFor(cluster, 100_000);
+    await expectBoth("1 waiting");
+    await runFor(cluster, 3_000_000);
+    await expectBoth("Saved");
   });
 
   await test.step("on a phone, a row leads to its entry and to the form, which shows the whole answer", async () => {

@@ -184,7 +184,10 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     case "tries_others":
       return request?.asked && !runs(request.asked) && now_us - request.since_us >= 500_000;
     case "to_down":
-      return request?.asked === fact.replica && !runs(fact.replica);
+      return (
+        request?.asked === fact.replica &&
+        at(fact.replica).status === (fact.isFrozen ? "paused" : "crashed")
+      );
     case "to_deposed":
       return (
         request?.asked === fact.replica &&

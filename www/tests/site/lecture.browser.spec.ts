@@ -61,13 +61,13 @@ test("the laboratory takes a lecturer's keys", async ({ page }) => {
     expect(overlap(panel, await boxOf(cluster.locator(".time")))).toBe(false);
   });
 
-  await test.step("the form says how to leave a put at a cut-off leader, and hides no newer answer", async () => {
-    const hint = cluster.getByText("R2's “Put here” leaves");
+  await test.step("the form says how to leave a put at a cut-off leader, and hides no answer", async () => {
+    const hint = cluster.locator("raft-client-form .minority", { hasText: "R2" });
     const answer = cluster.locator("raft-client-form output");
     await goTo(cluster, 900_000);
     await cluster.getByRole("button", { name: "Cut off R2" }).click();
     await expect(hint).toBeVisible();
-    await expect(answer).toBeHidden();
+    await expect(answer).toBeVisible();
     await put.click();
     await goTo(cluster, 4_000_000);
     await expect(answer).toContainText("Saved");

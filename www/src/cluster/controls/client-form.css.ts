@@ -137,21 +137,6 @@ export const formStyle = css`
     color: var(--_accent);
     font-weight: 650;
   }
-  /* A narrow row has room for an answer or a hint. Only an urgent hint wins, and only if it fits. */
-  @container (max-width: 47rem) {
-    :where(.outcome:has([data-state="answered"])) ~ .hint {
-      display: none;
-    }
-  }
-  @container (23rem <= width <= 47rem) {
-    .answer:has(.urgent) > :is(.outcome, .replay) {
-      display: none;
-    }
-    .hint.urgent {
-      display: block;
-      font-size: 0.75rem;
-    }
-  }
   [data-state="failed"] {
     color: var(--_danger);
   }
@@ -216,6 +201,61 @@ export const formStyle = css`
       font-size: 0.75rem;
     }
   }
+  /* The hint about a minority goes below the request's state. Both are small, so that the row keeps its height. */
+  .answer:has(.minority) {
+    display: grid;
+    flex: 1 1 0;
+    grid-template-columns: minmax(0, auto) 1fr;
+    grid-auto-rows: max-content;
+    align-content: center;
+    align-items: center;
+    column-gap: inherit;
+    min-width: 0;
+    height: var(--_target);
+    font-size: 0.75rem;
+    line-height: 1.05;
+  }
+  .answer:has(.minority) :is(output, .brief) {
+    max-height: calc(2lh + 2px);
+    padding-block: 1px;
+    line-height: inherit;
+  }
+  [role="form"] .answer:has(.minority) button.replay:not(:disabled) {
+    grid-area: 1 / 2;
+    justify-self: start;
+    margin-block: calc(-0.5 * var(--_target));
+    padding-block: 0;
+  }
+  @container (width > 33rem) {
+    .answer:has(.minority) button.replay {
+      min-width: max-content;
+    }
+  }
+  .minority {
+    flex: 1 1 0;
+    grid-area: 2 / 1 / 3 / 3;
+    color: var(--_muted);
+  }
+  .short {
+    display: none;
+  }
+  @container (max-width: 41rem) {
+    .long,
+    .answer:has(.minority) .took {
+      display: none;
+    }
+    .short {
+      display: inline;
+    }
+  }
+  /* A wide row has room for an answer and the hint side by side. */
+  @container (width > 54rem) {
+    .answer:has(.minority):has([data-state="answered"], [data-state="none"]) {
+      display: flex;
+      font-size: inherit;
+      line-height: 1.2;
+    }
+  }
   /* See form-wrap.ts. */
   [role="form"][data-wraps] {
     flex-wrap: wrap;
@@ -236,6 +276,13 @@ export const formStyle = css`
     min-width: 0;
     min-height: 1.5rem;
   }
+  [data-wraps] .answer:has(.minority) {
+    display: grid;
+    row-gap: 0;
+    height: auto;
+    min-height: 2rem;
+    margin-block: -0.25rem;
+  }
   [data-wraps] .verb[data-short] span {
     display: none;
   }
@@ -248,7 +295,8 @@ export const formStyle = css`
   [data-wraps] .brief {
     white-space: normal;
   }
-  [data-wraps] [data-state="answered"] {
+  [data-wraps] [data-state="answered"],
+  [data-wraps] .answer:has(.minority) [data-state="answered"] {
     max-height: 6rem;
     overflow-wrap: anywhere;
   }
@@ -270,6 +318,10 @@ export const formStyle = css`
     .outcome,
     .brief {
       flex-basis: 100%;
+    }
+    [role="form"] .answer:has(.minority) {
+      flex-basis: 100%;
+      height: auto;
     }
   }
 `;

@@ -33,7 +33,7 @@ import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { formStyle } from "./client-form.css.js";
 import { FormWrap } from "./form-wrap.js";
-import { isAnswerOld, minorityHint, type RequestState, requestState } from "./request-state.js";
+import { minorityHint, type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
 
@@ -196,14 +196,11 @@ export class RaftClientForm extends Part implements Sender {
     return requestState(this.controller.state, this.unsent);
   }
 
-  /** A request that waits or has failed needs the whole row. */
   #hint(request: RequestState | undefined) {
-    const { state } = this.controller;
     // “Put here” is in a replica's menu on the stage.
-    const minority =
-      this.hasStage && (!request || request.state === "answered") && minorityHint(state);
+    const minority = this.hasStage && minorityHint(this.controller.state);
     if (minority) {
-      return html`<span class="hint ${!request || isAnswerOld(state) ? "urgent" : ""}">${minority}</span>`;
+      return html`<span class="minority"><span class="long">${minority.text}</span><span class="short">${minority.brief}</span></span>`;
     }
     const usual = this.#target === "leader" ? words.hint_at_leader : words.hint;
     return request ? nothing : html`<span class="hint">${usual}</span>`;

@@ -28,7 +28,8 @@ export class FormWrap implements ReactiveController {
 
   hostUpdated(): void {
     const fields = this.#host.renderRoot.querySelectorAll<HTMLInputElement>("input, output");
-    const texts = JSON.stringify(Array.from(fields, ({ value }) => value));
+    const hint = this.#host.renderRoot.querySelector(".minority")?.textContent;
+    const texts = JSON.stringify([hint, ...Array.from(fields, ({ value }) => value)]);
     if (texts !== this.#texts) {
       this.#texts = texts;
       this.#fit();

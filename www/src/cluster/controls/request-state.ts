@@ -26,7 +26,6 @@ import { obstacleOf } from "../../base/text/waiting.js";
 import { isMajority } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { minorityLeaders } from "../../base/wasm/reach.js";
-import { hasConsequences } from "../../model/narrator/faults.js";
 import { copiesOf } from "../../model/narrator/hops.js";
 import { isGenerated } from "../../model/narrator/line.js";
 import { copiesText, weakest } from "../../model/narrator/sentences.js";
@@ -73,18 +72,16 @@ export function requestState(
 }
 
 /** Says how to leave a put at a leader that lacks a majority, while there is one. */
-export function minorityHint({ frame }: State): string | undefined {
+export function minorityHint({ frame }: State): { text: string; brief: string } | undefined {
   const [leader] = frame ? minorityLeaders(frame.view) : [];
-  return leader ? say(words.hint_minority, { replica: replicaName(leader) }) : undefined;
-}
-
-/** True if the user has caused a fault or a repair since the form's answer. */
-export function isAnswerOld({ frame, run }: State): boolean {
-  const answered = (frame && clientInForm(frame.view)?.latest?.ending?.event) ?? 0;
-  const done = run?.interventionsUntil(frame?.view.events ?? 0) ?? [];
-  return done.some(
-    ({ action, after_events }) => after_events >= answered && hasConsequences(action),
-  );
+  if (!leader) {
+    return undefined;
+  }
+  const replica = replicaName(leader);
+  return {
+    text: say(words.hint_minority, { replica }),
+    brief: say(words.hint_minority_briefly, { replica }),
+  };
 }
 
 /** Describes the put for which a further client waits. */

@@ -49,7 +49,8 @@ export type RequestStep =
   /** The next replica is down too. This stands for all such attempts. */
   | { kind: "tries_others"; silent: number }
   /** The first attempt goes to a replica that will not answer. This stands for the wait too. */
-  | { kind: "to_down" | "to_deposed"; replica: number }
+  | { kind: "to_down"; replica: number; isFrozen: boolean }
+  | { kind: "to_deposed"; replica: number }
   /** The request travels to the leader after a redirect that had no sentence. */
   | { kind: "to_leader_via"; replica: number; via: number }
   | { kind: "unanswered"; replica: number; isDown: boolean }

@@ -38,9 +38,9 @@ export class LeaderSearch {
       return [];
     }
     const target = step.kind === "request" ? replicas[step.replica - 1] : undefined;
-    if (target && (target.status !== "running" || target.role === "leader")) {
-      return [{ kind: target.status === "running" ? "to_deposed" : "to_down", replica: target.id }];
+    if (target && target.status !== "running") {
+      return [{ kind: "to_down", replica: target.id, isFrozen: target.status === "paused" }];
     }
-    return [step];
+    return [target?.role === "leader" ? { kind: "to_deposed", replica: target.id } : step];
   }
 }

@@ -279,8 +279,9 @@ function requestText(hop: RequestFact): string {
         ? say(words.answer, { replica })
         : say(words.answer_other, { replica, client: clientName(hop.client) });
     case "to_down":
+      return say(hop.isFrozen ? words.to_frozen : words.to_down, { request, replica });
     case "to_deposed":
-      return say(words[hop.kind], { request, replica });
+      return say(words.to_deposed, { request, replica });
     case "to_leader_via":
       return say(words.to_leader_via, { replica, via: replicaName(hop.via) });
     case "tries_others":
