@@ -1,6 +1,7 @@
 /** The keys of a lecturer, and the way back to her work. */
 import type { Locator } from "@playwright/test";
 import { call, expect, goTo, openElected, test, view } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
 
 test("the laboratory takes a lecturer's keys", async ({ page }) => {
   const cluster = await openElected(page);
@@ -44,6 +45,36 @@ test("the laboratory takes a lecturer's keys", async ({ page }) => {
     await page.goBack();
     await expect(page).toHaveURL(/#run\./);
     await expect.poll(actions).toBe(made);
+  });
+
+  const explain = cluster.getByRole("button", { name: "Explain", exact: true });
+
+  await test.step("the narrator's switch keeps its place while “Explain” is open", async () => {
+    const narrator = cluster.getByRole("checkbox", { name: "Narrate" });
+    await call(cluster, ({ controller }) => controller.selection.closePanel());
+    await expect(explain).toHaveAttribute("aria-expanded", "false");
+    const place = await boxOf(narrator);
+    await explain.click();
+    await expect(explain).toHaveAttribute("aria-expanded", "true");
+    expect(await boxOf(narrator)).toEqual(place);
+    const panel = await boxOf(cluster.locator("raft-side-panel"));
+    expect(overlap(panel, await boxOf(cluster.locator(".time")))).toBe(false);
+  });
+
+  await test.step("the form says how to leave a put at a cut-off leader, and hides no answer", async () => {
+    const hint = cluster.locator("raft-client-form .minority", { hasText: "R2" });
+    const answer = cluster.locator("raft-client-form output");
+    await goTo(cluster, 900_000);
+    await cluster.getByRole("button", { name: "Cut off R2" }).click();
+    await expect(hint).toBeVisible();
+    await expect(answer).toBeVisible();
+    await put.click();
+    await goTo(cluster, 4_000_000);
+    await expect(answer).toContainText("Saved");
+    await expect(answer).toBeVisible();
+    await explain.click();
+    await expect(hint).toBeVisible();
+    await expect(answer).toBeVisible();
   });
 
   await test.step("shortcuts work on a Russian layout, and where they need Option or AltGr", async () => {

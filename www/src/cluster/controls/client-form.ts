@@ -33,7 +33,7 @@ import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { formStyle } from "./client-form.css.js";
 import { FormWrap } from "./form-wrap.js";
-import { type RequestState, requestState } from "./request-state.js";
+import { minorityHint, type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
 
@@ -177,13 +177,13 @@ export class RaftClientForm extends Part implements Sender {
         ${menu(words.more_requests, this.#more(request))}
       </div>
       <div class="answer">
-        ${request ? nothing : html`<span class="hint">${this.#target === "leader" ? words.hint_at_leader : words.hint}</span>`}
         <div class="outcome">
           ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
           <output aria-live="off" data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
           ${request?.took ? html`<small class="took" title=${words.took_about}>${request.took}</small>` : nothing}
         </div>
         ${request?.state === "answered" ? this.#replayButton() : nothing}
+        ${this.#hint(request)}
       </div>
     </div>`;
   }
@@ -215,6 +215,16 @@ export class RaftClientForm extends Part implements Sender {
       return { state: "failed", text: this.refusal() };
     }
     return requestState(this.controller.state, this.unsent);
+  }
+
+  #hint(request: RequestState | undefined) {
+    // “Put here” is in a replica's menu on the stage.
+    const minority = this.hasStage && minorityHint(this.controller.state);
+    if (minority) {
+      return html`<span class="minority"><span class="long">${minority.text}</span><span class="short">${minority.brief}</span></span>`;
+    }
+    const usual = this.#target === "leader" ? words.hint_at_leader : words.hint;
+    return request ? nothing : html`<span class="hint">${usual}</span>`;
   }
 
   #replayButton() {

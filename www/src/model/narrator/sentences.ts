@@ -230,6 +230,9 @@ function requestText(hop: RequestFact): string {
   const leader = "leader" in hop && hop.leader !== undefined ? replicaName(hop.leader) : "";
   switch (hop.kind) {
     case "request":
+      if ("isRedirected" in hop) {
+        return say(words.as_redirected, { replica });
+      }
       return hop.leads
         ? say(words.to_leader, { request, replica })
         : say(words.to_other, { request, replica });
@@ -242,7 +245,7 @@ function requestText(hop: RequestFact): string {
         return say(words.entry_alone, { leader, index: hop.index });
       }
       return isGet
-        ? say(words.entry_of_get, { leader, index: hop.index })
+        ? say(words.entry_of_get, { leader })
         : say(words.entry, { leader, request, index: hop.index });
     case "replies":
       return say(words.replies, { leader, copies: copiesText(hop.tallies) });
@@ -275,10 +278,11 @@ function requestText(hop: RequestFact): string {
         ? say(words.answer, { replica })
         : say(words.answer_other, { replica, client: clientName(hop.client) });
     case "to_down":
+      return say(hop.isFrozen ? words.to_frozen : words.to_down, { request, replica });
     case "to_deposed":
-      return say(words[hop.kind], { request, replica });
+      return say(words.to_deposed, { request, replica });
     case "to_leader_via":
-      return say(words.to_leader_via, { request, replica, via: replicaName(hop.via) });
+      return say(words.to_leader_via, { replica, via: replicaName(hop.via) });
     case "tries_others":
       return say(words.tries_others, { silent: replicaName(hop.silent) });
     case "retry":
