@@ -97,6 +97,38 @@ test(
 );
 
 test(
+  "a link holds an unfinished retake, as the file does",
+  withLearner((learner) => {
+    const { school } = learner.guide;
+    const { progress } = school;
+    progress.readCode(`progress__${"0".repeat(25)}_${"1".repeat(25)}`);
+    for (const address of ["exam-before", ...Array(4).fill("exam-after")]) {
+      learner.open(address);
+      answer(learner, false);
+    }
+    const { text, code } = progress;
+    const link = saved("0.12.0/progress.link").trim();
+    expect(`#learn.${code}`).toBe(link);
+    school.forget();
+    school.addProgressAt(link);
+    expect(progress.text).toBe(text);
+    expect(pageOf(learner)).toContain("Continue at question 5");
+    const { people } = peopleIn(`Ada ${link}`);
+    expect(people.map(({ name, after }) => [name, rightIn(after, ALL)])).toEqual([["Ada", 25]]);
+  }),
+);
+
+test(
+  "an unfinished exam gives no score for a theme that it has not reached",
+  withLearner((learner) => {
+    learner.open("exam-after");
+    answer(learner, true);
+    const scores = textIn(examPage(learner.guide.school, "").main).match(/\d+ of \d+/g);
+    expect(scores).toEqual([expect.stringMatching(/^1 of/)]);
+  }),
+);
+
+test(
   "an address without a question begins a retake of a complete sitting",
   withLearner((learner) => {
     const { progress } = learner.guide.school;

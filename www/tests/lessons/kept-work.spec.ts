@@ -65,11 +65,15 @@ test(
 );
 
 test(
-  "an attempt from before the visit is not taken up after another part of the lessons",
+  "a finished task begins afresh after another part of the lessons",
   withLearner((learner) => {
     const { guide, controller } = learner;
     learner.open("lesson-3.5");
     learner.play(...learner.solution);
+    const answers = learner.state.lesson.steps[0]?.task?.rule?.answers ?? [];
+    guide.choose(answers.findIndex(({ right }) => right));
+    guide.check();
+    expect(learner.state.solved).toBe(true);
     guide.close();
     controller.open("first-election");
     guide.open();
@@ -99,6 +103,22 @@ test(
     school.addProgress(fileWith(["lesson-1.6", "lesson-8.4"]));
     expect(school.stopIn(0).place.part).toBe(5);
     expect(mainButton(learner)).toBe("Continue lesson 8");
+  }),
+);
+
+test(
+  "a file from beyond a lesson's quiz leads past that quiz",
+  withLearner((learner) => {
+    const { school } = learner.guide;
+    school.addProgress(fileWith(["lesson-4.quiz"], [1, 2, 3, 4]));
+    for (const notBeyond of [fileWith([], [1, 2, 3]), school.progress.text]) {
+      school.addProgress(notBeyond);
+      expect(mainButton(learner)).toBe("Continue lesson 4");
+    }
+    school.addProgress(fileWith([], [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]));
+    expect(mainButton(learner)).toBe("Take the exam");
+    school.progress.undoAdding();
+    expect(mainButton(learner)).toBe("Continue lesson 4");
   }),
 );
 

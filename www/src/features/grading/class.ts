@@ -7,7 +7,7 @@ import { say } from "../../base/text/say.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { fileText, lossyText, NotTextError } from "../../model/input/file-text.js";
 import { questionsAsked, type Theme } from "../guide/chapters/outline.js";
-import { type Answers, type Saved, savedAt, savedIn } from "../guide/chapters/progress.js";
+import { type Answers, CODE, type Saved, savedAt, savedIn } from "../guide/chapters/progress.js";
 
 export interface Person {
   readonly name: string;
@@ -84,8 +84,10 @@ const rowName = (number: number) => say(words.class_row, { number });
 /**
  * Matches a progress link, including the URL before it and any suffix that a mail filter has added.
  */
-const LINK =
-  /(?:[a-z]{2,5}:\/\/[^\s"<>]{0,999}?)?#?(?:learn\.)?progress_[\da-z.]*_[-01]*_[-01]*(?:_d[\da-z]+)?(?:_s[-.\da-z]*[\da-z])?(?:[&%][^\s"<>,;]*)?/g;
+const LINK = new RegExp(
+  String.raw`(?:[a-z]{2,5}://[^\s"<>]{0,999}?)?#?(?:learn\.)?${CODE.source}(?:[&%][^\s"<>,;]*)?`,
+  "g",
+);
 
 /** Splits a table into rows. A quoted cell may span several lines. */
 function rowsOf(text: string): string[] {

@@ -56,12 +56,14 @@ export function savedIn(text: string): Saved | undefined {
   }
 }
 
+/** Matches a `Progress.code`. */
+export const CODE =
+  /progress_([\da-z.]*)_([-01]*)_([-01]*)(?:_b([-01]*))?(?:_a([-01]*))?(?:_d([\da-z]+))?(?:_s([-.\da-z]*[\da-z]))?/;
+
 /** Reads the progress in an address, as `Progress.code` writes it. */
 export function savedAt(address: string): Saved | undefined {
-  const [, masks, before = "", after = "", done, stops] =
-    /progress_([\da-z.]*)_([-01]*)_([-01]*)(?:_d([\da-z]+))?(?:_s([-.\da-z]*[\da-z]))?/.exec(
-      address,
-    ) ?? [];
+  const [, masks, before = "", after = "", retakeBefore, retakeAfter, done, stops] =
+    CODE.exec(address) ?? [];
   if (masks === undefined) {
     return undefined;
   }
@@ -72,6 +74,10 @@ export function savedAt(address: string): Saved | undefined {
       .flatMap((mask, chapter) => numbersIn(mask).map((part) => `${chapter + 1}.${part}`)),
     before: answers(before),
     after: answers(after),
+    retakes: {
+      ...(retakeBefore === undefined ? {} : { before: answers(retakeBefore) }),
+      ...(retakeAfter === undefined ? {} : { after: answers(retakeAfter) }),
+    },
     ...(done === undefined ? {} : { done: numbersIn(done) }),
     stops: stops?.split("-").map((stop) => `lesson-${stop}`) ?? [],
   };
@@ -98,6 +104,10 @@ function stopAtAddress(text: string): Stop | undefined {
 /** Writes a set of small numbers as bits, in base 36. */
 function maskOf(numbers: Iterable<number>): string {
   return [...numbers].reduce((mask, number) => mask + 2 ** number, 0).toString(36);
+}
+
+function answersText(answers: Answers): string {
+  return answers.map((right) => (right === undefined ? "-" : Number(right))).join("");
 }
 
 function numbersIn(mask: string): number[] {
@@ -266,7 +276,7 @@ export class Progress {
 
   /**
    * The progress, encoded as a short string for a link: the solved parts of each lesson, both
-   * exams, the completed lessons, and the stops.
+   * exams, their unfinished retakes, the completed lessons, and the stops.
    */
   get code(): string {
     const lessons: number[][] = [];
@@ -275,11 +285,12 @@ export class Progress {
       lessons[lesson - 1] = [...(lessons[lesson - 1] ?? []), part];
     }
     const masks = Array.from(lessons, (parts) => maskOf(parts ?? [])).join(".");
-    const exams = SITTINGS.map((sitting) =>
-      this.answers(sitting)
-        .map((right) => (right === undefined ? "-" : Number(right)))
-        .join(""),
-    );
+    const results = SITTINGS.map((sitting) => answersText(this.answers(sitting)));
+    const retakes = SITTINGS.flatMap((sitting) => {
+      const { retake } = this.#exams[sitting];
+      return retake ? `${sitting === "before" ? "b" : "a"}${answersText(retake)}` : [];
+    });
+    const exams = [...results, ...retakes];
     const stops = this.#stops.map((stop) => stopText(stop).replace("lesson-", "")).join("-");
     return `progress_${masks}_${exams.join("_")}_d${maskOf(this.#done)}${stops && `_s${stops}`}`;
   }
@@ -326,10 +337,11 @@ export class Progress {
     if (!saved) {
       return;
     }
+    const allStops = (saved.stops ?? []).flatMap((text) => stopAtAddress(String(text)) ?? []);
     // An older file must not lead back to the quiz of a lesson that the learner has done since.
-    const stops = (saved.stops ?? [])
-      .flatMap((text) => stopAtAddress(String(text)) ?? [])
-      .filter(({ place, isAtQuiz }) => !(isAtQuiz && this.isDone(place.chapter)));
+    const stops = allStops.filter(
+      ({ place, isAtQuiz }) => !(isAtQuiz && this.isDone(place.chapter)),
+    );
     for (const place of saved.solved) {
       if (typeof place === "string" && /^(?:[1-9]|10)\.[1-4]?\d$/.test(place)) {
         this.#solved.add(place);
@@ -339,6 +351,11 @@ export class Progress {
       const lesson = chapter + 1;
       if (saved.done?.includes(lesson) ?? saved.solved.includes(`${lesson}.${part}`)) {
         this.#done.add(lesson);
+        // A lesson that is done keeps its stop at the quiz until the learner has gone past that quiz.
+        const isAtOwnQuiz = ({ place, isAtQuiz }: Stop) => isAtQuiz && place.chapter === chapter;
+        if (!allStops.some(isAtOwnQuiz)) {
+          this.#stops = this.#stops.filter((stop) => !isAtOwnQuiz(stop));
+        }
       }
     }
     this.#takeStops(stops, isFurther);

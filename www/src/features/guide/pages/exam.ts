@@ -124,7 +124,7 @@ function isWeak({ questions }: Theme, result: Result | undefined): boolean {
 function themeRow(school: School, theme: Theme, results: readonly Result[]) {
   const { title, questions, lesson } = theme;
   const weak = isWeak(theme, results.at(-1));
-  const asked = results.filter(({ answers }) => questionsAsked(answers, questions).length > 0);
+  const asked = results.filter(({ answers }) => questions.some((at) => answers[at] !== undefined));
   const scores = asked.map(({ sitting, answers }) => {
     const right = questions.filter((question) => answers[question]).length;
     const wrong = questions.filter((question) => answers[question] === false).length;
