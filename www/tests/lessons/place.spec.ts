@@ -193,6 +193,68 @@ test("a student who leaves and reloads at random sees the same as one who stays"
   }
 });
 
+test("an unfinished task keeps its moves and hints while the student reads another step", () => {
+  const detours: Record<string, (tab: Tab, address: string) => void> = {
+    "Back and Next": ({ learner }) => {
+      learner.guide.back();
+      learner.watch();
+      learner.guide.next();
+    },
+    "Skip and Back": ({ learner }) => {
+      const { guide, controller, state } = learner;
+      guide.next();
+      learner.watch();
+      // After a lesson's last task, “Back” is on its quiz or its rule.
+      if (controller.state.coursePage && state.place) {
+        guide.school.openLastStep(state.place.chapter);
+      } else {
+        guide.back();
+      }
+    },
+    "Back, a reload and the browser's Back": (tab, address) => {
+      tab.learner.guide.back();
+      tab.leaveFor("a reload");
+      tab.learner.open(address);
+    },
+  };
+  // The step before the task is in another part, or in the same.
+  for (const address of ["lesson-3.5", "lesson-8.2", "lesson-10.5.2"]) {
+    const tab = new Tab(address);
+    tab.learner.guide.hint();
+    tab.learner.play(...tab.learner.solution.slice(0, 2));
+    const look = () => ({ ...tab.look(), place: tab.learner.state.place?.part });
+    const before = look();
+    for (const [name, detour] of Object.entries(detours)) {
+      detour(tab, address);
+      expect(look(), `${address}, ${name}`).toEqual(before);
+    }
+    tab.learner.guide.resume();
+    detours["Back and Next"]?.(tab, address);
+    expect(tab.look()).toMatchObject({ made: [], hints: 1 });
+    tab.learner.controller.session.detach();
+  }
+});
+
+test(
+  "a sheet in a tag keeps a skipped task's moves, until its host opens it again",
+  withLearner((learner) => {
+    const { guide, controller } = learner;
+    const skipAfterMove = () => {
+      learner.watch();
+      learner.play({ isolate: { replica: 1 } });
+      guide.next();
+    };
+    controller.open(SHEET);
+    guide.homework.start("4711");
+    skipAfterMove();
+    guide.back();
+    expect([learner.state.made.length, learner.view.cuts.length > 0]).toEqual([1, true]);
+    guide.next();
+    controller.open(controller.source);
+    expect([learner.state.at, learner.state.made]).toEqual([0, []]);
+  }),
+);
+
 test("a skipped task leaves no moves in the next task", () => {
   const tab = new Tab(SHEET);
   const { guide, controller } = tab.learner;

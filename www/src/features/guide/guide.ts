@@ -293,7 +293,8 @@ export class Guide implements GuideListener {
     const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
     const hidesStage = this.#state && this.school.hidesStageAt(this.#state);
     const isAnswered = this.school.finalAnswerAt(this.#state?.place) !== undefined;
-    if (isGraded || hidesStage || isAnswered || this.#controller.platform.prefersStillness()) {
+    const wasSeen = isAnswered || this.#bookmark.unfinished !== undefined;
+    if (isGraded || hidesStage || wasSeen || this.#controller.platform.prefersStillness()) {
       this.#arrive(at);
     } else {
       const holdsText = this.#state?.place && !keepsText;
@@ -315,6 +316,7 @@ export class Guide implements GuideListener {
     this.#playback.goTo(this.#playback.endUs(at));
     if (!this.#reopenAt(at)) {
       this.#attempt.begin();
+      this.#bookmark.takeUpUnfinished();
     }
   }
 
@@ -338,7 +340,7 @@ export class Guide implements GuideListener {
     const { isSpoiled } = this.homework;
     if (isSpoiled) {
       this.beginAt(step);
-      this.homework.reopen();
+      this.#bookmark.keepDuring(() => this.homework.reopen());
     }
     return isSpoiled;
   }

@@ -141,7 +141,7 @@ export function placeText({ chapter, part, blind }: Place, step = 0): string {
   return step === 0 ? `${lesson}.${part + 1}` : `${lesson}.${stepName(part, step)}`;
 }
 
-/** Returns the name of the kept work at a place. A lesson has one attempt under way, and the exam one for each question. */
+/** Returns the name of the kept work at a place. A lesson has one name, and the exam one for each question. */
 export function workNameAt(place: Place): string {
   return place.chapter === EXAM ? placeText(place) : `lesson-${place.chapter + 1}`;
 }

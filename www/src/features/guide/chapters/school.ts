@@ -14,7 +14,7 @@ import {
   TOPICS,
   type Topic,
 } from "../guide-state.js";
-import { KeptWork } from "../place/kept-work.js";
+import { isFinished, KeptWork } from "../place/kept-work.js";
 import {
   type Chapter,
   type DeadEnd,
@@ -250,9 +250,12 @@ export class School {
     return source;
   }
 
-  /** Opens a step without the attempt that the learner has left there. */
+  /** Opens a step without the finished attempt that the learner has left there. */
   openAfresh({ place, step }: Stop): void {
-    this.work.set("step", workNameAt(place), undefined);
+    const { attempt } = this.work.get("step", workNameAt(place)) ?? {};
+    if (attempt && isFinished(attempt)) {
+      this.work.set("step", workNameAt(place), undefined);
+    }
     this.open(place, step);
   }
 

@@ -16,8 +16,15 @@ export interface LeftStep {
   readonly attempt: Standing | undefined;
 }
 
+/** True if a task is solved, or a question is answered. */
+export function isFinished({ state }: Standing): boolean {
+  return state.solved || state.guessed;
+}
+
 interface Kinds {
   step: LeftStep;
+  /** An unfinished attempt, from which the student has gone to another step. */
+  unfinished: Standing;
   quiz: Guesses;
   number: string;
 }
