@@ -23,7 +23,8 @@
 //!
 //! - It has `happened`, and a `solution` that reaches the goal with the actions in `may`. Doing nothing must not reach
 //!   the goal.
-//! - At every pause, one of its `not_yet` cases must hold and say what is missing.
+//! - At every pause, one of its `not_yet` cases must hold and say what is missing. If it asks for a request, the file's
+//!   `while_waiting` has its text for the time in which that request is on its way.
 //! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/features/guide/chapters/course.ts`
 //!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes first moves (all of them in `wide`), and
 //!   tries to win after each dead end.

@@ -175,13 +175,14 @@ test(
       ].map((moves) => {
         learner.open("lesson-4.6");
         const { notYet, missing } = learner.play(...moves);
-        return learner.state.lesson.steps[0]?.task?.not_yet.findIndex(
+        const cases = learner.state.lesson.steps[0]?.task?.not_yet ?? [];
+        return [...cases, ...learner.guide.school.waitingAdviceAt(learner.state)].findIndex(
           ({ say }) => say === (notYet ?? missing),
         );
       });
     expect([adviceFor("1"), adviceFor("5")]).toEqual([
-      [2, 5, 1, 7],
-      [2, 5, 1, 7],
+      [2, 5, 1, 8],
+      [2, 5, 1, 8],
     ]);
   }),
 );

@@ -24,6 +24,7 @@ import type { Homework } from "./exercise/homework.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
 import type { GuideState, Question, Step, Task } from "./guide-state.js";
 import { moveText } from "./moves.js";
+import { isOwnRequest } from "./offered.js";
 import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
 import type { Playback } from "./playback.js";
@@ -37,6 +38,7 @@ import {
   withWayOut,
 } from "./standing.js";
 import { changeGuide, lessonText, ofAttempt, questionOf, wrongIn } from "./state.js";
+import { knowingOfWaiting, recoveredUs, waitingText } from "./waiting.js";
 
 /**
  * The wall time for which an attempt plays at normal speed when its result is already certain.
@@ -106,6 +108,15 @@ export class Attempt {
 
   get #deadEnds() {
     return this.#state ? this.#school.deadEndsAt(this.#state) : [];
+  }
+
+  /** Returns the task with the advice that suits the shown moment. */
+  #withAdvice(task: Task): Task {
+    const state = this.#state;
+    const view = this.#playback.run?.look((world) => world.view());
+    return state && view
+      ? knowingOfWaiting(task, this.#school.waitingAdviceAt(state), view, state.made)
+      : task;
   }
 
   /** Asks the core to track the goal of the shown step's task, its `not_yet` cases and its dead ends. */
@@ -356,13 +367,20 @@ export class Attempt {
     } else {
       // A quick move may still avert a dead end, so only a pause of a settled cluster waits for one.
       const settledUs = settled_us ?? task.until_us;
-      const us =
-        soonUs === undefined
-          ? Math.max(settledUs, lossAhead(soFar, this.#deadEnds, settledUs, state.made)?.us ?? 0)
-          : soFar.now_us + soonUs;
+      const us = soonUs === undefined ? this.#restUs(soFar, settledUs) : soFar.now_us + soonUs;
       this.#rest = { us, miss, hasWaited: waitsForChange };
       playback.runUntil(Math.min(us, task.until_us));
     }
+  }
+
+  /** Returns the time of the pause in a settled cluster. The picture first shows a dead end, or a lesson's recovery. */
+  #restUs(soFar: AttemptSoFar, settledUs: number): number {
+    const { made = [], place } = this.#state ?? {};
+    const loss = lossAhead(soFar, this.#deadEnds, settledUs, made);
+    // In a teacher's exercise, the wait for a leader may be the moment to act.
+    const recovered = place && recoveredUs(this.#controller, settledUs);
+    const isInTime = recovered !== undefined && recovered < soFar.until_us;
+    return Math.max(settledUs, loss?.us ?? (isInTime ? recovered : 0));
   }
 
   /** Describes the attempt at the task of step `at` for the core's look-ahead. */
@@ -455,7 +473,7 @@ export class Attempt {
     // While the cluster still reacts to a move, a right one may look like a wrong one.
     const miss =
       state.used > 0 && state.phase === "waiting" && !isCorrected
-        ? earlyMiss(task, this.#miss, state)
+        ? earlyMiss(this.#withAdvice(task), this.#miss, state)
         : undefined;
     if (miss !== undefined) {
       this.#change({ notYet: miss, corrected: true });
@@ -560,7 +578,7 @@ export class Attempt {
     } else if (reason) {
       this.#end(reason);
     } else if (nowUs >= task.until_us) {
-      const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints];
+      const miss = this.#withAdvice(task).not_yet[this.#miss]?.say ?? task.hints[state.hints];
       this.#end(
         () =>
           joined("sentences", [
@@ -592,20 +610,28 @@ export class Attempt {
     }
     const state = this.#state;
     // An outcome needs time to have passed since the move.
-    const outcome = rest.us > (this.moves.at(-1)?.at_us ?? 0) ? this.#outcome(task) : undefined;
+    const hasRun = rest.us > (this.moves.at(-1)?.at_us ?? 0);
+    const outcome = hasRun ? this.#outcome(task) : this.#waiting();
     const timing = this.#playback.run?.scenario.timing;
     const timerUs = timing ? timing.election_timeout_ticks_min * timing.tick_us : 0;
     if (state) {
-      const verdict = verdictAt(rest, this.#miss, task, state, timerUs);
+      const verdict = verdictAt(rest, this.#miss, this.#withAdvice(task), state, timerUs);
       const advice = rest.hasWaited ? verdict : withWayOut(verdict, this.#advice, task, state);
       this.#change({ phase: "waiting", rests: true, outcome, ...advice });
     }
   }
 
-  #outcome({ goal }: Task): Wording | undefined {
+  #waiting(): Wording | undefined {
+    const made = this.#state?.made ?? [];
+    const view = this.#playback.run?.look((world) => world.view());
+    return view && made.some(isOwnRequest) ? () => waitingText(view, made) : undefined;
+  }
+
+  #outcome(task: Task): Wording | undefined {
+    const made = this.#state?.made ?? [];
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     const movedUs = this.moves.at(-1)?.at_us ?? fromUs;
-    return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs, movedUs));
+    return this.#playback.run?.look((world) => outcomeOf(world, task, made, fromUs, movedUs));
   }
 
   /**

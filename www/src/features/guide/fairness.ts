@@ -88,6 +88,13 @@ export function isSameMove(a: Action, b: Action): boolean {
   return canonical(a) === canonical(b);
 }
 
+/** True if a value has all fields of the pattern. Lists must be equal. */
+export function fits(value: unknown, pattern: unknown): boolean {
+  return pattern instanceof Object && !Array.isArray(pattern)
+    ? Object.entries(pattern).every(([key, field]) => fits(Object(value)[key], field))
+    : JSON.stringify(value) === JSON.stringify(pattern);
+}
+
 /** True if the moves contain an unfinished solution, and the last one has helped. */
 export function isOnTheWay({ solution }: Task, { made }: Moves): boolean {
   let [next, hasHelped] = [0, false];

@@ -1,6 +1,6 @@
 /** Says what an attempt has led to so far: who was elected, and what became of the learner's request. */
 import guide from "../../../../src/text/en/guide.json" with { type: "json" };
-import type { Goal, Notice, Simulation, View } from "../../../pkg/raftarium.js";
+import type { Action, Goal, Notice, Simulation } from "../../../pkg/raftarium.js";
 import { redirectText } from "../../base/text/events/notices.js";
 import { outcomeText } from "../../base/text/message-words.js";
 import { duration, replicaName } from "../../base/text/names.js";
@@ -8,6 +8,9 @@ import { spaced } from "../../base/text/notation.js";
 import { joined, say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { endingIn } from "../../model/world/details.js";
+import type { Task } from "./guide-state.js";
+import { isOwnRequest } from "./offered.js";
+import { waitingText } from "./waiting.js";
 
 const words = guide.outcomes;
 const NOTICES = 200;
@@ -18,7 +21,8 @@ const NOTICES = 200;
  */
 export function outcomeOf(
   world: Simulation,
-  goal: Goal,
+  { goal, reads }: Task,
+  made: readonly Action[],
   fromUs: number,
   movedUs: number,
 ): () => string {
@@ -26,10 +30,15 @@ export function outcomeOf(
   const view = world.view();
   const isMeasured = limitIn(goal) !== undefined;
   const relevant = isMeasured ? notices : notices.filter(({ at_us }) => at_us > movedUs);
-  const texts = () => [electionText(notices), requestText(relevant, view, goal)];
+  const isWaiting = Boolean(view.clients[PERSON - 1]?.current);
+  // A request from the exercise's own opening is not the student's.
+  const hasAsked = reads !== undefined || made.some(isOwnRequest);
+  const request = () =>
+    isWaiting ? hasAsked && waitingText(view, made) : endingText(relevant, goal);
+  const texts = () => [electionText(notices), request()];
   // An answer from before the election must not read as its result.
   const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
-  const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;
+  const endedUs = isWaiting ? undefined : endingIn(notices, PERSON)?.at_us;
   const isAnswerFirst = endedUs !== undefined && endedUs < electedUs;
   return () => joined("sentences", isAnswerFirst ? texts().reverse() : texts());
 }
@@ -59,18 +68,14 @@ function electionText(notices: readonly Notice[]): string {
   return "";
 }
 
-function requestText(notices: readonly Notice[], view: View, goal: Goal): string {
-  const current = view.clients[PERSON - 1]?.current;
+function endingText(notices: readonly Notice[], goal: Goal): string {
   const what = endingIn(notices, PERSON)?.what;
-  if (current) {
-    return say(words.waiting, { time: duration(view.now_us - current.since_us) });
-  }
   if (what && "answered" in what) {
-    const { operation, answer, took_us } = what.answered;
+    const { operation, answer, took_us, replica } = what.answered;
     const facts = { result: spaced(outcomeText(operation, answer).text), time: duration(took_us) };
     const limitUs = limitIn(goal);
     return limitUs === undefined
-      ? say(words.answered, facts)
+      ? say(words.answered, { ...facts, replica: replicaName(replica) })
       : say(words.measured, { ...facts, goal: duration(limitUs) });
   }
   return what && "gave_up" in what

@@ -5,7 +5,7 @@ import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
 import { joined } from "../../base/text/say.js";
 import { outcome } from "../../model/world/copies.js";
 import type { DeadEnd } from "./chapters/course.js";
-import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
+import { earlyMiss, fits, isOnTheWay, nextMoveInUs } from "./fairness.js";
 import type { GuideState, Task } from "./guide-state.js";
 import { limitIn } from "./outcome.js";
 import { hasForm, lessonText } from "./state.js";
@@ -100,13 +100,6 @@ export function applies({ after }: DeadEnd, made: readonly Action[]): boolean {
   const kinds = after.flatMap((pattern) => Object.keys(pattern));
   const alike = made.filter((move) => kinds.some((kind) => kind in move));
   return alike.length > 0 && alike.every((move) => after.some((pattern) => fits(move, pattern)));
-}
-
-/** True if a value has all fields of the pattern. Lists must be equal. */
-function fits(value: unknown, pattern: unknown): boolean {
-  return pattern instanceof Object && !Array.isArray(pattern)
-    ? Object.entries(pattern).every(([key, field]) => fits(Object(value)[key], field))
-    : JSON.stringify(value) === JSON.stringify(pattern);
 }
 
 /** Returns the first dead end that has been reached. `views` has the status of each. */

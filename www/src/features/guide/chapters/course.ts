@@ -29,6 +29,7 @@ export interface Chapter {
   readonly clock_trial?: number;
   /** The dead ends of the lesson's tasks. An imported file has wider types than `Goal`. */
   readonly dead_ends?: readonly DeadEnd<object>[];
+  readonly while_waiting?: readonly WaitingAdvice[];
   /** The rows of a table of logs, which is a quiz before the lesson's rule. */
   readonly quiz?: readonly string[];
   /** The summary of Raft's rule that is shown as a card at the end of the lesson. */
@@ -102,6 +103,17 @@ export interface DeadEnd<Condition = Goal> {
    */
   readonly after?: readonly object[];
   /** The reason why the task is lost. */
+  readonly say: string;
+}
+
+/** The text that replaces a task's advice while the request that this advice asks for is on its way. */
+export interface WaitingAdvice {
+  /** The task's step, such as "4.1". */
+  readonly step: string;
+  /** The number of the task's `not_yet` case, from 1. */
+  readonly case: number;
+  /** The request's operation, without the fields that don't matter. */
+  readonly for: object;
   readonly say: string;
 }
 

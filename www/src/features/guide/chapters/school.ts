@@ -25,6 +25,7 @@ import {
   type Screen,
   type Stop,
   stepName,
+  type WaitingAdvice,
   workNameAt,
 } from "./course.js";
 import { ALL_CHAPTERS } from "./loading.js";
@@ -108,6 +109,11 @@ export class School {
   /** Returns the known dead ends of a step's task. */
   deadEndsAt({ place, at }: Pick<GuideState, "place" | "at">): readonly DeadEnd[] {
     const all = place && this.chapters[place.chapter]?.dead_ends;
+    return all?.filter(({ step }) => place && step === stepName(place.part, at)) ?? [];
+  }
+
+  waitingAdviceAt({ place, at }: Pick<GuideState, "place" | "at">): readonly WaitingAdvice[] {
+    const all = place && this.chapters[place.chapter]?.while_waiting;
     return all?.filter(({ step }) => place && step === stepName(place.part, at)) ?? [];
   }
 
