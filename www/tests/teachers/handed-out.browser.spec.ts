@@ -47,6 +47,16 @@ test("only the teacher changes an exercise that was handed out", async ({ page }
     await expect(status).not.toContainText(words.other_exercise);
   });
 
+  await test.step("a reload during “Try it” changes no field either", async () => {
+    const fields = await fieldsOf(dialog);
+    await dialog.getByRole("button", { name: words.try }).click();
+    await expect(page).toHaveURL(/#exercise\./);
+    await page.reload();
+    await page.getByRole("button", { name: words.back_to_editing }).click();
+    await expect(dialog.getByText(words.handed_out)).toBeVisible();
+    expect(await fieldsOf(dialog)).toEqual(fields);
+  });
+
   await test.step("a change to what is graded is reported, also after it was saved", async () => {
     await dialog.getByLabel(words.title).fill("Week 3");
     await dialog.getByLabel(words.hints).fill("Time out.");
@@ -94,8 +104,10 @@ test("only the teacher changes an exercise that was handed out", async ({ page }
     }
   });
 
-  await test.step("the form still knows the file after a solution in “Try it”", async () => {
+  await test.step("the form still knows the file after a reload and a solution in “Try it”", async () => {
     await dialog.getByRole("button", { name: words.try }).click();
+    await expect(page).toHaveURL(/#exercise\./);
+    await page.reload();
     await expect(page.getByRole("button", { name: words.let_time_run })).toBeVisible();
     await call(cluster, ({ controller }) => {
       controller.guide.haste = "faster";

@@ -85,6 +85,32 @@ test("a teacher tries an exercise, and comes back to it", async ({ page }) => {
     expect(await runOf(cluster)).toEqual(before);
   });
 
+  await test.step("a reload during “Try it” keeps the way back, the form and the run", async () => {
+    await tryAs(page, "4711");
+    await page.reload();
+    await page.reload();
+    await press(page, words.back_to_editing);
+    await expectOwnInput(page);
+    await expect(dialog.getByLabel(words.hints)).toHaveValue("Crash it.");
+    expect(await runOf(cluster)).toEqual(before);
+  });
+
+  await test.step("the browser's Back finds the same run and form, also after a reload", async () => {
+    for (const reloads of [false, true]) {
+      await expect(page).toHaveURL(/#run\./);
+      await press(page, words.try);
+      await expect(page).toHaveURL(/#exercise\./);
+      if (reloads) {
+        await page.reload();
+      }
+      await expect(page.getByRole("button", { name: words.back_to_editing })).toBeVisible();
+      await page.goBack();
+      await expect(cluster.locator("raft-guide")).toHaveCount(0);
+      await openDialog(page);
+      await expectOwnInput(page);
+    }
+  });
+
   await test.step("the laboratory has the solution after “Try it”", async () => {
     await tryAs(page, "4711");
     await page.getByRole("link", { name: "Laboratory" }).click();
@@ -118,6 +144,11 @@ test("a teacher tries an exercise, and comes back to it", async ({ page }) => {
     await expect(page.getByLabel(words.code)).toBeVisible();
     await press(page, words.back_to_editing);
     await expect(dialog.getByRole("status")).toContainText(words.solvable);
+
+    await press(page, words.try);
+    await expect(page.getByRole("button", { name: words.let_time_run })).toBeVisible();
+    await expect(page.getByLabel(words.code)).toHaveCount(0);
+    await press(page, words.back_to_editing);
 
     await dialog.getByLabel(words.hints).fill("Stop it.");
     await press(page, words.try);

@@ -1,5 +1,6 @@
 /** Downloads the guide when the visitor first turns to the lessons, and sets it up for our own site. */
 import { loadFor } from "../../cluster/controls/later-code.js";
+import { keepDraftsInTab } from "../../features/guide/exercise/across-reload.js";
 import type { Haste } from "../../features/guide/guide.js";
 import { GUIDE } from "../element/parts/groups.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -9,6 +10,9 @@ import { followChoice } from "./choices.js";
 
 /** The element may also download the guide by itself, for a file with an exercise. */
 export function prepareLessons({ controller }: RaftCluster): void {
+  // A reload may bring another version, which the moves and the drafts no longer fit.
+  const workKey = `raftarium.work.${VERSION}`;
+  keepDraftsInTab(workKey);
   let haste: Haste = "normal";
   followChoice("pace", (value) => {
     haste = value as Haste;
@@ -23,8 +27,7 @@ export function prepareLessons({ controller }: RaftCluster): void {
     guide.ownsPage = true;
     guide.homework.keepsInBrowser = true;
     guide.school.progress.keepInBrowser(PROGRESS_KEY);
-    // A reload may bring another version, whose lessons the moves no longer fit.
-    guide.school.work.keepInTab(`raftarium.work.${VERSION}`);
+    guide.school.work.keepInTab(workKey);
     guide.forgetting.includeOtherTabs();
     guide.school.hasOpening = true;
   });

@@ -8,8 +8,11 @@ import { liesIn } from "./fields.js";
 /** The fields of an exercise's file that do not affect a grade. */
 const UNGRADED = ["title", "say", "hints", "story", "digests", "after_events"];
 
+/** A run. After “Try it” or a reload it is opened again as another object, and until then it is known by a name. */
+export type KnownRun = RunningWorld | string | undefined;
+
 export interface HandedOut {
-  readonly run: RunningWorld | undefined;
+  readonly run: KnownRun;
   readonly basis: Basis;
   readonly draft: Draft;
 }

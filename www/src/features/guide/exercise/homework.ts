@@ -14,7 +14,7 @@ import type { KeptWork } from "../place/kept-work.js";
 import { changeGuide } from "../state.js";
 import { fragmentOf, gradedTasks, isExercise, pointsOf, workNameOf } from "./exercise.js";
 import { KeptCodes } from "./kept.js";
-import { isPreviewing } from "./preview.js";
+import { isPreviewing, type Preview, previewOf } from "./preview.js";
 import { codeOf, type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
 export class Homework {
@@ -29,6 +29,8 @@ export class Homework {
   #code: string | undefined;
   /** The number of actions that belong to the exercise itself. */
   #scripted: number | undefined;
+  /** The teacher's try that the solutions belong to. */
+  #preview: Preview | undefined;
   /** True if solutions are kept in the browser. Only Raftarium's own page does that. */
   keepsInBrowser = false;
   readonly #kept = new KeptCodes();
@@ -44,9 +46,11 @@ export class Homework {
    */
   begin(lesson: Script): Exercise | undefined {
     const { source } = this.#controller;
-    if (source !== this.#running) {
+    const preview = previewOf(this.#controller, this.handedOutAs(source));
+    if (source !== this.#running || (preview && preview !== this.#preview)) {
       this.#reset(source, source, undefined);
     }
+    this.#preview = preview;
     if (!isExercise(source)) {
       return undefined;
     }
@@ -230,7 +234,8 @@ export class Homework {
   /** Returns the key of the running exercise in the browser's storage, if its solutions are kept there. */
   #storageKey(): string | undefined {
     const { source } = this.#controller;
-    return this.keepsInBrowser ? (fragmentOf(source) ?? String(source)) : undefined;
+    const isKept = this.keepsInBrowser && !this.#preview;
+    return isKept ? (fragmentOf(source) ?? String(source)) : undefined;
   }
 
   /** Adds the solutions from an earlier visit or another tab, if grading accepts them. */

@@ -1,55 +1,73 @@
 /** “Try it” replaces the teacher's run with the exercise. This file keeps that run until the teacher leaves the guide. */
 import type { Controller } from "../../../model/controller.js";
-import { isExercise } from "./exercise.js";
+import type { Opening } from "../../../model/state/opening.js";
+import type { GuideState } from "../guide-state.js";
+import { acrossReload } from "./across-reload.js";
+import { fragmentOf, isExercise } from "./exercise.js";
 
-interface Preview {
-  /** The text of the exercise's file. */
+export interface Preview {
+  /** The text of the exercise's file, or its link after a reload. */
   readonly exercise: string;
   /** True if the teacher's own actions solve the exercise. */
   readonly hasSolution: boolean;
-  reopenRun(): void;
+  /** The teacher's run, and the seed that was asked for. */
+  readonly opening: Opening;
+  readonly seed: number | undefined;
+  /** The dialog reads from the guide's state which task of an existing exercise is being edited. */
+  readonly guide: GuideState | undefined;
 }
 
-const previews = new WeakMap<Controller, Preview>();
+const previews = new WeakMap<Controller, { latest: Preview | undefined }>();
 /** The controllers whose dialog “Make an exercise” opens as soon as it appears. */
 export const awaitingDialog = new WeakSet<Controller>();
 
-/** Opens an exercise as a student would see it. `onReturn` is called once the teacher's run is back. */
+/** Opens an exercise as a student would see it. */
 export function beginPreview(
   controller: Controller,
-  { exercise, hasSolution }: Omit<Preview, "reopenRun">,
-  onReturn: () => void,
+  { exercise, hasSolution }: Pick<Preview, "exercise" | "hasSolution">,
 ): void {
   const { source, guide } = controller.state;
   const { seed } = controller.wanted;
-  const tree = controller.run?.look((world) => world.tree());
-  const reopenRun = () => {
-    // The dialog reads from the guide's state which task of an existing exercise is being edited.
-    controller.set({ guide });
-    controller.wanted.open({ source, run: tree, hasOwnSeed: true }, seed);
-    onReturn();
-  };
-  previews.set(controller, { exercise, hasSolution, reopenRun });
+  const opening = { source, run: controller.run?.look((world) => world.tree()), hasOwnSeed: true };
+  keptFor(controller).latest = { exercise, hasSolution, opening, seed, guide };
   controller.open(exercise);
 }
 
-/** True while a teacher tries their exercise. A try neither reads nor changes a student's place and number. */
-export function isPreviewing(controller: Controller): boolean {
-  const preview = previews.get(controller);
-  const { source, guide } = controller.state;
+/** Returns the teacher's try of the running exercise, which was handed out as `handedOut`, if there is one. */
+export function previewOf(
+  controller: Controller,
+  handedOut = controller.state.guide?.exercise?.handedOut,
+): Preview | undefined {
   // A closed guide keeps its state when another run opens.
-  return (
-    isExercise(source) && preview !== undefined && preview.exercise === guide?.exercise?.handedOut
-  );
+  const preview = isExercise(controller.source) ? keptFor(controller).latest : undefined;
+  return preview?.exercise === handedOut ? preview : undefined;
+}
+
+/** True while a teacher tries their exercise. A try neither reads nor changes a student's place, number and codes. */
+export function isPreviewing(controller: Controller): boolean {
+  return previewOf(controller) !== undefined;
 }
 
 /** Brings the teacher's run back, unless the shown run has their first solution. The guide must be closed. */
 export function endPreview(controller: Controller): void {
-  const preview = isPreviewing(controller) ? previews.get(controller) : undefined;
+  const preview = previewOf(controller);
   if (preview && controller.run) {
-    previews.delete(controller);
+    keptFor(controller).latest = undefined;
     if (preview.hasSolution || !controller.state.guide?.solved) {
-      preview.reopenRun();
+      controller.set({ guide: preview.guide });
+      controller.wanted.open(preview.opening, preview.seed);
     }
   }
+}
+
+function keptFor(controller: Controller) {
+  const kept = previews.get(controller) ?? {
+    latest: acrossReload("preview", (): Preview | undefined => {
+      const preview = previewOf(controller);
+      // The next page opens the exercise from its address.
+      return preview && { ...preview, exercise: `#${fragmentOf(preview.exercise)}` };
+    }),
+  };
+  previews.set(controller, kept);
+  return kept;
 }

@@ -258,13 +258,11 @@ export class RaftExerciseDialog extends Part {
   /** Opens the exercise as a student would see it. */
   #try(basis: Basis, exercise: string): void {
     const { controller } = this;
-    const { run } = controller;
-    const typing = this.#typing;
     const hasSolution = doubtOf(basis, this.draft, this.reached.at(-1)) === undefined;
-    typing.noteTried(controller, { run: this.#made, basis, draft: this.draft });
+    this.#typing.noteTried(controller, { run: this.#made, basis, draft: this.draft });
     this.#close();
     this.dispatchEvent(new CustomEvent("raft-learn", { bubbles: true, composed: true }));
-    beginPreview(controller, { exercise, hasSolution }, () => typing.follow(run, controller.run));
+    beginPreview(controller, { exercise, hasSolution });
   }
 
   /** True if the teacher's actions reach this goal, and the goal is not reached without them. */
