@@ -14,6 +14,10 @@ test("lesson 1 leads from the opening to its rule, and to the pages of the cours
     const { title, order, rule } = CHAPTERS[0] ?? {};
     await page.getByRole("link", { name: "Try it with five" }).click();
     await expect(cluster.getByTitle("All lessons")).toHaveText(`Lesson 1 ${title}`);
+    // The second click of a double click lands on whatever has taken the link's place.
+    await cluster.getByRole("button", { name: "Skip" }).hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
     expect(await page.evaluate(() => localStorage.length)).toBe(0);
 
     const dots = cluster.locator(".dots:visible");
@@ -56,6 +60,14 @@ test("lesson 1 leads from the opening to its rule, and to the pages of the cours
     await expect(page).toHaveURL(/lesson-1\.7$/);
     await press(cluster, "Lesson 1 More practice");
     await expect(cluster.locator(".card", { hasText: /about \d+ min/ })).toHaveCount(10);
+  });
+
+  await test.step("a long value stays inside the feedback", async () => {
+    await page.goto("./#learn.lesson-4.6");
+    await cluster.getByLabel("x =").fill("7".repeat(300));
+    await press(cluster, "Put");
+    const advice = cluster.locator("raft-guide .answer p", { hasText: "777" });
+    expect(await advice.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
   });
 
   await test.step("the pages of the course fit a phone with large type, and axe finds no fault", async () => {

@@ -16,6 +16,8 @@ import { anyOf, glossaryStyles, wordMarker } from "./glossary.js";
  * The maximum number of entries highlighted for a range, which is more than a stage has columns.
  */
 const RANGE_MAX = 100;
+/** A longer name, such as a long value of the learner's, may not fit on one line. */
+const UNBROKEN_MAX = 24;
 
 /**
  * A piece of a step's text. `names` has the stage objects that the piece refers to, and is empty
@@ -58,7 +60,9 @@ export function stepText(controller: Controller, text = "") {
 /** Returns a heading, a choice or a verdict in which no line ends inside a name such as “x = 1”. */
 export function unbroken(text = "") {
   return piecesOf(keepUnits(text)).map((piece) =>
-    piece.names.length === 0 ? piece.text : html`<span class="unbroken">${piece.text}</span>`,
+    piece.names.length === 0 || piece.text.length > UNBROKEN_MAX
+      ? piece.text
+      : html`<span class="unbroken">${piece.text}</span>`,
   );
 }
 

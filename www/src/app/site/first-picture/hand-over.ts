@@ -14,6 +14,7 @@ export function handOver(cluster: RaftCluster): void {
   if (!picture) {
     return;
   }
+  keepDoubleClicksIn(picture);
   const follow = () => {
     const { coursePage, unavailable } = controller.state;
     const opens = coursePage?.kind === "opening" && unavailable === undefined;
@@ -47,4 +48,19 @@ export function handOver(cluster: RaftCluster): void {
   } else {
     begin();
   }
+}
+
+/** A link replaces the picture at the first click, so the second would press whatever has taken its place. */
+function keepDoubleClicksIn(picture: HTMLElement): void {
+  let beganInPicture = false;
+  const filter = (event: MouseEvent) => {
+    const isInPicture = event.composedPath().includes(picture);
+    if (event.detail <= 1) {
+      beganInPicture = isInPicture;
+    } else if (beganInPicture && !isInPicture) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  };
+  document.addEventListener("click", filter, { capture: true });
 }

@@ -207,6 +207,7 @@ export const guideStyles = css`
     background: var(--_tint);
     font-size: 1rem;
     line-height: 1.45;
+    overflow-wrap: anywhere;
   }
   .hints summary {
     padding-block: 0.25rem;
