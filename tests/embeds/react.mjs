@@ -22,6 +22,17 @@ export function checkReactRecipe(site, run) {
   assert.ok(sideEffects.includes("./standalone.js"));
 }
 
+/**
+ * Puts the HTML of `server.tsx` into the site's page, which hydrates it.
+ * @type {(site: string, run: import("./store.mjs").Run, vite: string) => void}
+ */
+export function renderOnServer(site, run, vite) {
+  run(site, vite, "build", "--ssr", "server.tsx", "--outDir", "server", "--logLevel", "warn");
+  const { html } = createRequire(join(site, "package.json"))("./server/server.js");
+  const page = join(site, "index.html");
+  writeFileSync(page, readFileSync(page, "utf8").replace("<aside>", `<aside>${html}`));
+}
+
 /** The site's parent folder has React, so this project must be elsewhere. @type {typeof checkReactRecipe} */
 function compilesWithoutReact(site, run) {
   const folder = mkdtempSync(join(tmpdir(), "raftarium-"));
@@ -36,12 +47,20 @@ function compilesWithoutReact(site, run) {
 
 export async function usesReactRecipe({ page, complaints }) {
   const output = page.locator("main > output");
-  await page.getByRole("button", { name: "Put and get" }).click();
+  await page.locator("main").getByRole("button", { name: "Put and get" }).click();
   await output.getByText("x is 1").waitFor();
   await page.getByRole("button", { name: "Change the sources" }).click();
   await output.getByText("failovr").waitFor();
   await page.locator("#wrapped").scrollIntoViewIfNeeded();
   await page.waitForFunction(() => document.querySelector("#wrapped").simulation?.scenario().title === "From a file");
+
+  // When React hydrates a tag, it sets neither an object nor a listener.
+  await page.locator("#object raft-cluster").scrollIntoViewIfNeeded();
+  await page.waitForFunction(() => document.querySelector("#object raft-cluster").simulation);
+  const title = await page.locator("#object raft-cluster").evaluate((it) => it.simulation.scenario().title);
+  assert.equal(title, "From an object");
+  await page.locator("#mistake raft-cluster").scrollIntoViewIfNeeded();
+  await page.locator("#mistake > output").getByText("failovr").waitFor();
   assert.deepEqual(complaints, []);
   await page.close();
 }

@@ -20,6 +20,7 @@ export function checkRecipes(folder) {
   const recipes = [
     "### mdBook",
     "### VitePress",
+    "### React",
     "## Drawn in the browser",
     "### Canvas",
     "### Jupyter",

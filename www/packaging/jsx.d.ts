@@ -9,6 +9,7 @@ import type {
   RaftLogs,
   RaftStepDetail,
   RaftStory,
+  TestFile,
 } from "../src/app/embed/module.js";
 import type { LAYOUTS } from "../src/model/state/state.js";
 
@@ -25,7 +26,7 @@ type ClusterValues = Pick<
   RaftCluster,
   "link" | "src" | "seed" | "speed" | "paused" | "instruments" | "parts" | "poster" | "theme"
 > & {
-  scenario: RaftCluster["scenario"] | Lesson;
+  scenario: RaftCluster["scenario"] | Lesson | TestFile;
   level: Controls;
   layout: (typeof LAYOUTS)[number];
 } & Listeners<RaftClusterEventMap & { "raft-explore": CustomEvent<null> }>;

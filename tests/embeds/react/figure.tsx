@@ -1,8 +1,12 @@
 import "raftarium";
-import type { RaftCluster } from "raftarium";
-import { useRef, useState } from "react";
+import type { RaftCluster, Scenario } from "raftarium";
+import { useRef, useState, useSyncExternalStore } from "react";
 
-export function Figure({ scenario }: { scenario: string }) {
+const neverChanges = () => () => {};
+
+export function Figure({ scenario }: { scenario: string | Scenario }) {
+  // React sets no object and no listener on a tag that was rendered on a server.
+  const isInBrowser = useSyncExternalStore(neverChanges, () => true, () => false);
   const cluster = useRef<RaftCluster>(null);
   const [text, setText] = useState("");
   async function putAndGet() {
@@ -12,6 +16,7 @@ export function Figure({ scenario }: { scenario: string }) {
     const answer = await cluster.current.get("x");
     setText(`x is ${answer.value?.value}`);
   }
+  if (!isInBrowser) return null;
   return (
     <>
       <raft-cluster ref={cluster} scenario={scenario} level="steps" speed={1} paused

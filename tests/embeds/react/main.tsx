@@ -1,6 +1,7 @@
 import { StrictMode, useState } from "react";
-import { createRoot } from "react-dom/client";
+import { createRoot, hydrateRoot } from "react-dom/client";
 import { Figure } from "./figure.js";
+import { Hydrated } from "./hydrated.js";
 
 function Page() {
   const [hasFile, setHasFile] = useState(false);
@@ -25,3 +26,4 @@ createRoot(document.querySelector("main")!).render(
     <Page />
   </StrictMode>,
 );
+hydrateRoot(document.querySelector("aside")!, <Hydrated />);

@@ -6,6 +6,18 @@ import type { RaftCluster } from "raftarium";
 export const tags = (
   <>
     <raft-cluster scenario={{ replicas: 3 }} level="play" layout="rows" theme="dark" data-poster="1" />
+    <raft-cluster parts="ring score" scenario={{ lifetime: 5, replicas: 3, requests: 50 }} />
+    <raft-cluster
+      parts="ring score"
+      scenario={{
+        lifetime: 5,
+        replicas: 3,
+        requests: 50,
+        events: [{ type: "kill_leader", time: 2 }],
+        tests: { benchmarks: { total_msgs: [1000, 2000, 4000] }, maximum_put_fail_fraction: 0.5 },
+      }}
+    />
+    <raft-story width={600} range={2} />
     <raft-logs answers>S1: 1 2</raft-logs>
     <raft-story layout="slide" text="S1 wins" onraft-step={({ detail }) => detail.steps.toFixed()} />
     {/* @ts-expect-error */}
@@ -18,11 +30,15 @@ export const tags = (
     <raft-cluster replicas={3} />
     {/* @ts-expect-error */}
     <raft-story layout="ring" />
+    {/* @ts-expect-error */}
+    <raft-cluster scenario={{ lifetime: 5, replicas: 3, requests: 50, events: [{ type: "kill", time: 2 }] }} />
   </>
 );
 
 export async function use(cluster: RaftCluster, level: string) {
   cluster.level = level;
+  cluster.scenario = { lifetime: 5, replicas: 3, requests: 50 };
+  cluster.open({ lifetime: 5, replicas: 3, requests: 50 });
   const value: string | undefined = (await cluster.get("x")).value?.value;
   const existed: boolean | undefined = (await cluster.delete("x")).deleted?.existed;
   // @ts-expect-error: A get is never answered as a put is.

@@ -49,6 +49,7 @@ import type { ClusterView } from "./cluster-view.js";
 import { turnToDownload } from "./download-turn.js";
 import { BROWSER } from "./platform.js";
 import { layout } from "./raft-cluster.css.js";
+import type { TestFile } from "./test-file.js";
 import { VERSION } from "./version.js";
 
 /** @internal */
@@ -143,12 +144,12 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   // --- properties ---
 
-  /** The name of a shipped scenario or lesson, or a scenario, recording or lesson as JSON text or as an object. */
+  /** The name of a shipped scenario or lesson, or a scenario, recording, lesson or test file as JSON text or as an object. */
   get scenario(): WorldSource {
     return this.#view?.given.get() ?? this.#early.scenario;
   }
 
-  set scenario(scenario: WorldSource | Lesson | null | undefined) {
+  set scenario(scenario: WorldSource | Lesson | TestFile | null | undefined) {
     const source = scenario as WorldSource | null | undefined;
     this.#early.scenario = source || FIRST_SCENARIO;
     this.#call(({ given }) => given.set("scenario", source));
@@ -388,7 +389,7 @@ export class RaftCluster extends anyDocument(LitElement) {
    * the error, keeps the running world and returns false. If no world can start yet, only remembers
    * the source and returns true.
    */
-  open(scenario: WorldSource | Lesson, seed?: number): boolean {
+  open(scenario: WorldSource | Lesson | TestFile, seed?: number): boolean {
     if (!this.#view) {
       Object.assign(this.#early, { scenario, seed });
       this.#queue.push(() => this.open(scenario, seed));

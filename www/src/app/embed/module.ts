@@ -25,6 +25,7 @@ export type { RaftStepDetail } from "../../features/authoring/story/raft-story.j
 export type { Activity, By, CameOfIt, Did, Statement } from "../../model/state/activity.js";
 export type { Failure, RaftClusterEventMap } from "../../model/state/events.js";
 export type { DeleteAnswer, GetAnswer, PutAnswer } from "../element/answers.js";
+export type { TestFile } from "../element/test-file.js";
 export { RaftCluster, RaftLogs, RaftStory };
 
 if (typeof customElements !== "undefined" && typeof document !== "undefined") {

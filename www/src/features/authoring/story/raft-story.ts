@@ -90,9 +90,9 @@ export class RaftStory extends anyDocument(LitElement) {
 
   declare theme: "light" | "dark" | undefined;
   /** The steps that are shown, such as `2` or `2-4`. */
-  declare range: string | undefined;
+  declare range: string | number | undefined;
   /** The width of the file, and the greatest width on screen and on paper, such as `600` or `12cm`. */
-  declare width: string | undefined;
+  declare width: string | number | undefined;
   /** With `logs`, the picture has no messages. */
   declare view: "lifelines" | "logs" | undefined;
   /** With `slide`, each step is one large picture, without buttons. */

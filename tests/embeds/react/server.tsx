@@ -1,0 +1,4 @@
+import { renderToString } from "react-dom/server";
+import { Hydrated } from "./hydrated.js";
+
+export const html = renderToString(<Hydrated />);
