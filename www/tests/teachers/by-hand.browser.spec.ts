@@ -30,10 +30,12 @@ test("a student gets the panel and “Undo”, and a limit of moves", async ({ p
   await expect(dialog.getByRole("status")).toContainText("It can be solved");
   await dialog.getByRole("button", { name: "Try it" }).click();
 
-  // A try keeps no work. After a reload, the page is a student's.
+  // A try keeps no work. A page that is opened anew is a student's.
   await expect(cluster.getByLabel("Student number")).toBeVisible();
   await expect(page).toHaveURL(/#exercise/);
-  await page.reload();
+  const link = page.url();
+  await page.goto("about:blank");
+  await page.goto(link);
   await cluster.getByLabel("Student number").fill("123");
   await cluster.getByRole("button", { name: "Start", exact: true }).click();
   const panel = cluster.locator("raft-guide-network");

@@ -378,9 +378,7 @@ export class Attempt {
     const { made = [], place } = this.#state ?? {};
     const loss = lossAhead(soFar, this.#deadEnds, settledUs, made);
     // In a teacher's exercise, the wait for a leader may be the moment to act.
-    const recovered = place && recoveredUs(this.#controller, settledUs);
-    const isInTime = recovered !== undefined && recovered < soFar.until_us;
-    return Math.max(settledUs, loss?.us ?? (isInTime ? recovered : 0));
+    return Math.max(settledUs, loss?.us ?? (place && recoveredUs(soFar, settledUs)) ?? 0);
   }
 
   /** Describes the attempt at the task of step `at` for the core's look-ahead. */

@@ -1,18 +1,19 @@
 /** The learner's requests that have no answer yet: where they wait, and how they change the advice and the next pause. */
 import guide from "../../../../src/text/en/guide.json" with { type: "json" };
-import type { Action, Operation, View } from "../../../pkg/raftarium.js";
+import type { Action, AttemptSoFar, Operation, View } from "../../../pkg/raftarium.js";
 import { duration, operationText, replicaName } from "../../base/text/names.js";
 import { counted, joined, say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Controller } from "../../model/controller.js";
-import { goOn } from "../../model/world/copies.js";
+import { goOn, inCopy } from "../../model/world/copies.js";
 import type { WaitingAdvice } from "./chapters/course.js";
-import { firstTime } from "./decide/consequence.js";
 import { fits } from "./fairness.js";
 import type { Task } from "./guide-state.js";
 import { isOwnRequest } from "./offered.js";
 
 const words = guide.outcomes;
+/** The limit of the search for a recovery, and the time between two looks, in virtual time. */
+const AHEAD_US = 3_000_000;
+const LOOK_US = 10_000;
 
 /** Says where the learner's request waits, and what is queued behind it. `made` has the learner's moves. */
 export function waitingText(view: View, made: readonly Action[]): string {
@@ -56,22 +57,30 @@ export function knowingOfWaiting(
  * A cluster looks stopped while a request waits for a leader, or for a replica that is down. If that is so at `pauseUs`,
  * returns the time at which the cluster has answered by itself, if it does.
  */
-export function recoveredUs(controller: Controller, pauseUs: number): number | undefined {
-  let looksStopped = false;
-  controller.time.scout((world) => {
+export function recoveredUs(
+  { recording, until_us }: AttemptSoFar,
+  pauseUs: number,
+): number | undefined {
+  return inCopy(recording, recording.seed, (world) => {
     goOn(world, pauseUs);
-    const { clients, leader, replicas } = world.view();
-    const current = clients[PERSON - 1]?.current;
-    const asked = replicas.find(({ id }) => id === current?.asked);
-    looksStopped = Boolean(current) && (leader === undefined || asked?.status !== "running");
-  });
-  if (!looksStopped) {
+    if (!looksStopped(world.view())) {
+      return undefined;
+    }
+    for (let us = pauseUs; us < Math.min(until_us, pauseUs + AHEAD_US); us += LOOK_US) {
+      goOn(world, us);
+      const { clients, leader } = world.view();
+      if (leader !== undefined && !clients[PERSON - 1]?.current) {
+        return us;
+      }
+    }
     return undefined;
-  }
-  return firstTime(controller, (world) => {
-    const { clients, leader } = world.view();
-    return world.nowUs >= pauseUs && leader !== undefined && !clients[PERSON - 1]?.current;
   });
+}
+
+function looksStopped({ clients, leader, replicas }: View): boolean {
+  const current = clients[PERSON - 1]?.current;
+  const asked = replicas.find(({ id }) => id === current?.asked);
+  return current !== undefined && (leader === undefined || asked?.status !== "running");
 }
 
 /** The view only counts the queued requests, which are the latest that were made. */
