@@ -14,7 +14,7 @@ import {
   TOPICS,
   type Topic,
 } from "../guide-state.js";
-import { KeptWork } from "../place/kept-work.js";
+import { isFinished, KeptWork } from "../place/kept-work.js";
 import {
   type Chapter,
   type DeadEnd,
@@ -25,6 +25,7 @@ import {
   type Screen,
   type Stop,
   stepName,
+  type WaitingAdvice,
   workNameAt,
 } from "./course.js";
 import { ALL_CHAPTERS } from "./loading.js";
@@ -108,6 +109,11 @@ export class School {
   /** Returns the known dead ends of a step's task. */
   deadEndsAt({ place, at }: Pick<GuideState, "place" | "at">): readonly DeadEnd[] {
     const all = place && this.chapters[place.chapter]?.dead_ends;
+    return all?.filter(({ step }) => place && step === stepName(place.part, at)) ?? [];
+  }
+
+  waitingAdviceAt({ place, at }: Pick<GuideState, "place" | "at">): readonly WaitingAdvice[] {
+    const all = place && this.chapters[place.chapter]?.while_waiting;
     return all?.filter(({ step }) => place && step === stepName(place.part, at)) ?? [];
   }
 
@@ -250,9 +256,12 @@ export class School {
     return source;
   }
 
-  /** Opens a step without the attempt that the learner has left there. */
+  /** Opens a step without the finished attempt that the learner has left there. */
   openAfresh({ place, step }: Stop): void {
-    this.work.set("step", workNameAt(place), undefined);
+    const { attempt } = this.work.get("step", workNameAt(place)) ?? {};
+    if (attempt && isFinished(attempt)) {
+      this.work.set("step", workNameAt(place), undefined);
+    }
     this.open(place, step);
   }
 
