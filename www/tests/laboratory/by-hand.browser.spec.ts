@@ -123,6 +123,7 @@ test("the panel of a run by hand lists the messages, and leaves the picture in v
     await buttonOf(cluster, "t2").click();
     await expect(cluster.locator("raft-network [role=grid] [tabindex='0']")).toHaveCount(2);
     await expect(buttonOf(cluster, "1>2")).toHaveCount(0);
+    await expect(cluster.locator("raft-messages .heading")).toContainText("9 are old");
     await cluster.getByRole("button", { name: "9 messages from earlier terms" }).click();
     await expect(buttonOf(cluster, "1>2")).toBeVisible();
   });

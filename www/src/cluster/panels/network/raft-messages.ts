@@ -143,6 +143,7 @@ export class RaftMessages extends Part {
     // Firefox would make the scrolling list a nameless stop for Tab.
     return html`<div class="heading">
         <h2 id="heading" tabindex="-1">${view.by_hand ? waiting : counted(words.in_flight, all.length)}</h2>
+        ${old.length > 0 ? html`<span class="muted">${counted(byHand.of_them_old, old.length)}</span>` : nothing}
       </div>
       <div class="list" tabindex="-1">
         <div role=${all.length > 0 ? "grid" : nothing} aria-labelledby=${all.length > 0 ? "heading" : nothing}
