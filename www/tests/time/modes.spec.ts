@@ -25,7 +25,7 @@ const MODES: Record<string, (lab: Laboratory) => unknown> = {
     controller.play();
     controller.pace.follow({ after: (us) => us + 1, endUs: Infinity });
   },
-  halted: ({ controller }) => Object.assign(controller, { halted: true }),
+  halted: ({ controller }) => controller.pace.enter({ kind: "halted" }),
   ended: (lab) => {
     COMMANDS.play.run(lab.controller);
     lab.controller.narrator.on("skip");
