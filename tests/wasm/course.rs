@@ -9,7 +9,7 @@
 )]
 mod bindings;
 
-use bindings::CourseTable;
+use bindings::{CourseRun, CourseTable};
 use js_sys::{Array, Function, Reflect};
 use raftarium_wasm_bindings::{Simulation, course_files, default_choice, is_test_file};
 use wasm_bindgen::{JsCast, JsValue};
@@ -51,9 +51,9 @@ fn the_table_is_the_command_lines() {
 
     // A run that is watched sends as many messages as the table says.
     let row = JsValue::from(table.rows().expect("plain data").remove(0));
-    let run = table.watch(0.0).expect("there is a row");
-    let graded = run
-        .expect("it was run")
+    let watched = table.watch(0.0).expect("there is a row");
+    let graded = CourseRun::new(&watched.expect("it was run").into(), None)
+        .expect("it has a test")
         .advance(60_000.0)
         .expect("a good number");
     let recording = field(&graded.expect("the run is shorter").into(), "recording");
