@@ -40,7 +40,7 @@ pub(super) fn add_actions(document: &mut Document, seed: Option<u64>) -> Result<
     };
     if recording.scenario.test.is_some() && recording.is_untouched() {
         let seed = seed.unwrap_or(recording.seed);
-        let graded = Grading::new(recording.scenario.clone(), Some(seed))?.finish();
+        let graded = Grading::new(recording.scenario.clone(), Some(seed))?.finish()?;
         // Another seed has other moments.
         let is_same_seed = seed == recording.seed;
         *recording = Recording {
@@ -62,8 +62,8 @@ pub(super) fn link_to(
     }
     let seed = Some(recording.seed);
     let graded = Grading::new(recording.scenario.clone(), seed)
-        .ok()?
-        .finish();
+        .and_then(Grading::finish)
+        .ok()?;
     let is_unchanged = graded.recording.interventions == recording.interventions;
     let shown = LinkedMoment {
         moment: recording.shown.map_or_default(|it| it.moment()),

@@ -78,18 +78,18 @@ impl Case {
     }
 
     /// Makes a case from a recording, such as one saved by the page. The case ends at the moment that the
-    /// page showed when it saved the recording. If there is no such moment, it ends `after_us` microseconds
-    /// after the last action. Liveness is not checked.
+    /// page showed when it saved the recording. If there is no such moment, it ends with its test, or else
+    /// `after_us` microseconds after the last action. Liveness is not checked.
     pub fn of_recording(recording: Recording, after_us: u64) -> Self {
         let done = recording.interventions.iter().map(|it| it.at_us);
         let timed = recording.scenario.actions.iter().map(|it| it.at_us);
         let last_us = done.chain(timed).max().unwrap_or(0);
         // Ignore the saved moment if it is before the first event, because the replay would be empty.
         let shown = recording.shown.filter(|shown| shown.events > 0);
-        let (events, at_us) = shown.map_or_else(
-            || (u64::MAX, last_us.saturating_add(after_us)),
-            |shown| (shown.events, shown.at_us),
-        );
+        let end_us = recording
+            .test_end_us()
+            .unwrap_or(last_us.saturating_add(after_us));
+        let (events, at_us) = shown.map_or((u64::MAX, end_us), |shown| (shown.events, shown.at_us));
         Self {
             failure: None,
             end: End {

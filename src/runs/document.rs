@@ -99,9 +99,8 @@ impl Document {
     /// Returns the first error found, with the path of its field.
     pub fn read(text: &str) -> Result<Self, ScenarioError> {
         if link::TestLink::is_one(text) {
-            let reason = "the link to a built-in test holds no actions, so it opens only in the page, in \
-                          <raft-cluster> and on the command line";
-            return Err(ScenarioError::new("", reason));
+            let reason = link::LinkError::BuiltInTest.text();
+            return Err(ScenarioError::caused_by("", reason));
         }
         Ok(match Kind::of(text)? {
             Kind::Scenario => Self::Scenario(Scenario::from_json(text)?.into()),

@@ -13,6 +13,10 @@ use super::run::Run;
 use super::table::FileRuns;
 use super::transcript::{ClientMessage, Transcript};
 
+/// The most redirects of a graded run. Clients resend at once, and each attempt stays in memory, so a fast network
+/// and a crashed leader could otherwise exhaust it.
+const REDIRECTS_MAX: u32 = 50_000;
+
 /// A run of a test file, with its score at each moment.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
@@ -112,20 +116,30 @@ impl Grading {
     }
 
     /// Runs at most `events_max` events. Returns the graded run once it is over.
-    pub fn advance(&mut self, events_max: u32) -> Option<GradedRun> {
+    ///
+    /// # Errors
+    /// If the clients are redirected so often that the run can't be kept.
+    pub fn advance(&mut self, events_max: u32) -> Result<Option<GradedRun>, ScenarioError> {
         for _ in 0..events_max {
             // A redirect is followed by the actions that resend its request, which change no total.
             let events = self.run.now().events + 1;
             if !self.run.advance(1) {
-                return Some(self.result());
+                return Ok(Some(self.result()));
             }
             let totals = self.run.totals();
+            if totals.redirects > REDIRECTS_MAX {
+                let reason = format!(
+                    "its clients are redirected more than {REDIRECTS_MAX} times, which is too often to keep \
+                     the run; send fewer requests, or give the clients a higher latency"
+                );
+                return Err(ScenarioError::new("test", reason));
+            }
             if self.totals.last().is_none_or(|last| last.totals != totals) {
                 let events = events.min(self.run.now().events);
                 self.totals.push(TotalsFrom { events, totals });
             }
         }
-        None
+        Ok(None)
     }
 
     /// Returns the part of the test's virtual time that has passed, from 0 to 100.
@@ -135,11 +149,13 @@ impl Grading {
     }
 
     /// Runs to the end.
-    #[must_use]
-    pub fn finish(mut self) -> GradedRun {
+    ///
+    /// # Errors
+    /// As [`advance`](Self::advance).
+    pub fn finish(mut self) -> Result<GradedRun, ScenarioError> {
         loop {
-            if let Some(graded) = self.advance(u32::MAX) {
-                return graded;
+            if let Some(graded) = self.advance(u32::MAX)? {
+                return Ok(graded);
             }
         }
     }

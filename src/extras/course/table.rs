@@ -373,7 +373,9 @@ mod tests {
     fn watched(line: &FileRuns) -> crate::GradedRun {
         let scenario = line.watch().expect("it was run");
         let grading = crate::Grading::new(scenario, None);
-        grading.expect("it can run").finish()
+        grading
+            .and_then(crate::Grading::finish)
+            .expect("it can run")
     }
 
     #[test]

@@ -72,13 +72,23 @@ fn recording<'de, D: Deserializer<'de>>(reader: D) -> Result<Recording, D::Error
 
         fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
             let opened = link::open(text).map_err(E::custom)?;
-            Ok(line(&opened.recording))
+            Ok(line(&with_actions::<E>(opened.recording)?))
         }
 
         fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Self::Value, A::Error> {
-            Recording::deserialize(MapAccessDeserializer::new(fields))
+            Recording::deserialize(MapAccessDeserializer::new(fields)).and_then(with_actions)
         }
     }
 
     reader.deserialize_any(RecordingOrLink)
+}
+
+/// Refuses a test that has not been run. A lesson runs no test, so its cluster would be idle.
+fn with_actions<E: Error>(recording: Recording) -> Result<Recording, E> {
+    if recording.scenario.test.is_some() && recording.is_untouched() {
+        return Err(E::custom(
+            "the scenario has a test, but none of the test's actions; open it in the page, and use the saved run",
+        ));
+    }
+    Ok(recording)
 }

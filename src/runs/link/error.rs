@@ -14,6 +14,8 @@ include!(concat!(env!("OUT_DIR"), "/links.rs"));
 pub enum LinkError {
     /// The text has no link in it.
     NotALink,
+    /// The text is the link to a built-in test, whose actions only the grading can make.
+    BuiltInTest,
     /// The link is longer than any valid link.
     TooLong {
         /// The length of the link, in characters.
@@ -52,6 +54,7 @@ impl LinkError {
     pub fn text(&self) -> Text {
         match self {
             Self::NotALink => sentence!(not_a_link),
+            Self::BuiltInTest => sentence!(built_in_test),
             Self::TooLong { characters } => sentence!(too_long, characters, limit = CHARACTERS_MAX),
             Self::Cut => sentence!(cut),
             Self::Damaged => sentence!(damaged),

@@ -300,8 +300,11 @@ const NO_BEHAVIOUR: u32 = 0;
 /// Opens a link: a whole address, or its fragment with or without the `#`.
 ///
 /// # Errors
-/// If the link is damaged, too new or invalid.
+/// If the link is damaged, too new or invalid, or is a [`TestLink`].
 pub fn open(text: &str) -> Result<Shared, LinkError> {
+    if TestLink::is_one(text) {
+        return Err(LinkError::BuiltInTest);
+    }
     let bytes = unpack(text)?;
     let reading = Reading::of_items(ITEMS_MAX);
     let mut is_another = false;

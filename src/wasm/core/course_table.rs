@@ -127,6 +127,7 @@ impl CourseRun {
         let events = small(events, "events")?;
         self.grading
             .advance(events.into())
+            .map_err(argument_error)?
             .as_ref()
             .map(give)
             .transpose()

@@ -11,7 +11,9 @@ use serde_json::Value;
 fn graded(name: &str, json: &str) -> GradedRun {
     let scenario = Settings::default().graded_scenario(json, name);
     let grading = Grading::new(scenario.expect("it is valid"), None);
-    grading.expect("the settings are valid").finish()
+    grading
+        .and_then(Grading::finish)
+        .expect("the settings are valid")
 }
 
 fn built_in(name: &str) -> GradedRun {

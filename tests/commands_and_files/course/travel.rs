@@ -22,7 +22,9 @@ fn scenario_of(test: &str) -> Scenario {
 }
 
 fn grade(scenario: Scenario) -> GradedRun {
-    Grading::new(scenario, None).expect("it can run").finish()
+    Grading::new(scenario, None)
+        .and_then(Grading::finish)
+        .expect("it can run")
 }
 
 fn shared(recording: Recording) -> Shared {
@@ -91,6 +93,56 @@ fn a_lesson_drops_the_test_and_keeps_its_actions() {
 }
 
 #[test]
+fn a_lesson_refuses_a_test_without_its_actions() {
+    let bare = json!({"scenario": scenario_of(SHORT), "seed": 1});
+    let bare_link = shared(Recording::untouched(scenario_of(SHORT))).link();
+    for (recording, cause) in [
+        (bare, "none of the test's actions"),
+        (
+            json!(bare_link.expect("it is valid").fragment),
+            "none of the test's actions",
+        ),
+        (json!("#course.crash-leader"), "link to a built-in test"),
+    ] {
+        let file =
+            json!({"title": "A", "recording": recording, "steps": [{"say": "B", "at_us": 9}]});
+        let error = Lesson::from_json(&file.to_string()).expect_err(cause);
+        assert_eq!(error.path, "recording");
+        assert!(error.fault.contains(cause), "{error}");
+    }
+}
+
+#[test]
+fn endless_redirects_are_refused() {
+    let mut scenario = json!(scenario_of(SHORT));
+    scenario["client_network"]["latency"] = json!({"fixed": {"us": 0}});
+    scenario["protocol"]["leader_silence_ticks_max"] = json!(0);
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("it is valid");
+    let mut grading = Grading::new(scenario, None).expect("it can begin");
+    let Err(error) = grading.advance(1_000_000) else {
+        panic!("it is not refused");
+    };
+    assert_eq!(error.path, "test");
+    assert!(error.fault.contains("redirected"), "{error}");
+}
+
+#[test]
+fn run_and_export_end_with_the_test() {
+    for source in ["crash-leader", "#course.crash-leader.1.0-0.AgE"] {
+        let state: Value =
+            serde_json::from_str(&last_line(&["run", source, "--json"])).expect("it is JSON");
+        assert_eq!(state["view"]["now_us"], 37_000_000, "{source}");
+    }
+    let export = |end: &[&str]| {
+        let arguments = [&["export", "history", "crash-leader"], end].concat();
+        stdout(&raftarium(&arguments)).to_owned()
+    };
+    let whole = export(&[]);
+    assert!(whole.len() > export(&["--until", "10"]).len());
+    assert!(whole == export(&["--until", "37"]));
+}
+
+#[test]
 fn a_test_runs_with_other_settings_or_names_the_field() {
     let with = |field: &str, value: Value| {
         let mut scenario = json!(scenario_of(SHORT));
@@ -99,7 +151,7 @@ fn a_test_runs_with_other_settings_or_names_the_field() {
             .fold(&mut scenario, |it, name| &mut it[name]);
         *place = value;
         let scenario = Scenario::from_json(&scenario.to_string()).expect(field);
-        Grading::new(scenario, None).map(Grading::finish)
+        Grading::new(scenario, None).and_then(Grading::finish)
     };
     let usual = grade(scenario_of(SHORT)).final_totals;
     let faster = with("timing.heartbeat_ticks", json!(5)).expect("it can run");
@@ -110,7 +162,9 @@ fn a_test_runs_with_other_settings_or_names_the_field() {
         ..scenario_of(SHORT)
     });
     let started = flawed.filter_map(|scenario| Grading::new(scenario, None).ok());
-    let ends: Vec<_> = started.map(|it| it.finish().end).collect();
+    let ends: Vec<_> = started
+        .map(|it| it.finish().expect("it ends").end)
+        .collect();
     assert!(ends.len() > 30 && ends.iter().all(|end| end.events > 0));
 
     let crash = json!([{"at_us": 1, "do": {"crash": {"replica": 1}}}]);
@@ -150,7 +204,7 @@ fn the_command_line_opens_and_prints_the_link_to_a_built_in_test() {
     let grading = Grading::new(scenario.expect("it is valid"), Some(7));
     let GradedRun {
         mut recording, end, ..
-    } = grading.expect("it can run").finish();
+    } = grading.and_then(Grading::finish).expect("it can run");
     std::fs::write(&file, recording.to_json()).expect("it is written");
     assert_eq!(last_line(&["link", name]), link);
 

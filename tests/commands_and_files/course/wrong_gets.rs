@@ -47,7 +47,9 @@ fn check(name: &str, seed: u64) -> usize {
     let (_, json) = shipped().iter().find(|it| it.0 == name).expect("it ships");
     let scenario = Settings::default().graded_scenario(json, name);
     let grading = Grading::new(scenario.expect("it is valid"), Some(seed));
-    let graded = grading.expect("the settings are valid").finish();
+    let graded = grading
+        .and_then(Grading::finish)
+        .expect("the settings are valid");
     let wrong = count_wrong_gets(&graded);
     let row = graded.row;
     let remark = row.remarks.iter().find(|it| it.contains("wrong get"));

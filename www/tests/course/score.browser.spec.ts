@@ -88,7 +88,9 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
 
   await test.step("a test ignores a seed that is no number", async () => {
     await rehost(page, tag(`scenario='${JSON.stringify(SHORT)}' seed="one" paused`));
-    await expect(strip(cluster).getByRole("status")).toContainText("Test file, seed 1");
+    await expect(strip(cluster).getByRole("status")).toContainText(
+      "Custom test “Test file”, seed 1",
+    );
     await expect(cluster.getByRole("alert")).toContainText("seed");
   });
 
@@ -194,6 +196,34 @@ test("the site keeps a graded run through its link, a reload, Back and another s
     await expectAt("no longer the graded run", 36_000_000);
     await press(cluster, "Back to the graded run");
     await expect(page).toHaveURL(/#course\.advanced-all\./);
+  });
+
+  await test.step("closing “Embed” ends the grading of a pasted test", async () => {
+    const long = JSON.stringify({ lifetime: 300, replicas: 5, requests: 5000 });
+    await use(cluster, "Embed");
+    await cluster.getByLabel("A figure to revise").fill(tag(`scenario='${long}'`));
+    const said = () => call(cluster, ({ controller }) => controller.state.status);
+    await expect.poll(said, { intervals: [10] }).toContain("Grading");
+    await page.keyboard.press("Escape");
+    await expect.poll(said, { timeout: 30_000 }).not.toContain("Grading");
+    expect(await call(cluster, ({ run }) => run?.scenario.title)).toBe("advanced-all");
+  });
+
+  await test.step("a run that is chosen during a grading does not get the origin of the test's link", async () => {
+    const origin = await cluster.evaluate(async (element: RaftCluster) => {
+      const { controller } = element;
+      const state = { sharedRun: { title: "Another run" } };
+      history.pushState(state, "", "#course.crash-leader.9");
+      dispatchEvent(new PopStateEvent("popstate", { state }));
+      dispatchEvent(new HashChangeEvent("hashchange"));
+      while (!controller.wanted.isResolving) {
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+      element.open("failover");
+      await new Promise((resolve) => setTimeout(resolve));
+      return controller.state.sharedRun;
+    });
+    expect(origin).toBeUndefined();
   });
 
   await page.evaluate(() => location.assign("#course.crash-ledaer"));

@@ -1,5 +1,8 @@
 /** The numbers and the verdict of a test's graded run, and the course's files in a cluster without a score. */
 
+import words from "../../../src/text/en/score.json" with { type: "json" };
+import { say } from "../../src/base/text/say.js";
+import { courseFiles, gradedScenario } from "../../src/base/wasm/load.js";
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { openFile } from "../../src/cluster/controls/scenario-file.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
@@ -85,6 +88,26 @@ test("each built-in test ends with the command line's numbers, also after seekin
     expect(scored.totals.slice(0, 4), name).toEqual(figures);
     expect(scored.texts(".tier"), name).toEqual(tiers);
     expect(scored.status, name).toContain("passes");
+  }
+});
+
+test("only the unchanged built-in test gets its name on the strip and on paper", async ({
+  lab: _,
+}) => {
+  const title = "crash-leader";
+  const real = gradedScenario(courseFiles().find(({ name }) => name === title)?.text ?? "", title);
+  for (const [scenario, name] of [
+    [real, title],
+    [gradedScenario(JSON.stringify(SHORT), title), say(words.custom, { title })],
+    [{ ...real, timing: { ...real.timing, heartbeat_ticks: 30 } }, say(words.custom, { title })],
+  ] as const) {
+    using scored = await Scored.start(JSON.stringify(scenario));
+    scored.press("Go to the end");
+    const { controller } = scored;
+    const run = controller.session.world();
+    const [printed] = Object.assign(new RaftScore(), { controller }).printed(run, run.now);
+    const verdict = say(words.passed, { title: name, seed: "1" });
+    expect([scored.status, printed]).toEqual([verdict, verdict]);
   }
 });
 

@@ -120,12 +120,12 @@ const WAYS: Record<string, (from: Traveller) => Promise<void>> = {
   async "a saved scenario"(from) {
     from.controller.sharing.saveScenario();
     const said = from.controller.state.status;
-    if (from.carried === undefined) {
-      expect([said, from.kind.hasScore]).toEqual([status.no_timed_actions, true]);
+    if (from.kind.hasScore) {
+      // Each of these tests has had a redirect.
+      expect([said, from.carried]).toEqual([status.no_timed_test, undefined]);
       return;
     }
-    expect(said.includes(status.score_stays)).toBe(from.kind.hasScore);
-    using to = await at(from.run.now.at_us, from.carried);
+    using to = await at(from.run.now.at_us, from.carried ?? "");
     const { by_hand, digest } = from.seen;
     expect(to.seen).toMatchObject({ by_hand, digest, test: undefined, hasScore: false });
   },
@@ -244,15 +244,40 @@ test("a run whose marked actions are not its test's plays without a score, and s
 }) => {
   using from = await at(4_000_000, ownTest());
   const saved = from.simulation.tree();
-  const changes: Partial<Recording>[] = [
-    { interventions: saved.interventions?.slice(0, -2) ?? [], digests: [] },
-    { scenario: { ...saved.scenario, test: JSON.stringify({ ...SHORT, replicas: 5 }) } },
+  const withTest = (fields: object) => ({
+    scenario: { ...saved.scenario, test: JSON.stringify({ ...SHORT, ...fields }) },
+  });
+  const changes: [Partial<Recording>, string][] = [
+    [{ interventions: saved.interventions?.slice(0, -2) ?? [], digests: [] }, score.no_score],
+    [withTest({ replicas: 5 }), say(score.not_graded, { reason: "replicas: " })],
+    [withTest({ lifetime: 1 }), say(score.not_graded, { reason: "test.lifetime: " })],
   ];
-  for (const change of changes) {
+  for (const [change, remark] of changes) {
     using to = await Traveller.at({ ...saved, ...change });
     expect(to.seen).toMatchObject({ digest: from.digest, test: undefined, hasScore: false });
-    expect(to.controller.state.status).toBe(score.no_score);
+    expect(to.controller.state.status).toContain(remark);
   }
+});
+
+test("a graded run without a redirect can be saved as a scenario, and leaves its score behind", async ({
+  lab: _,
+}) => {
+  const kill = { type: "kill_non_leader", time: 1 };
+  using from = await at(6_000_000, ownTest({ ...SHORT, requests: 0, events: [kill] }));
+  from.controller.sharing.saveScenario();
+  expect(from.controller.state.status).toContain(status.score_stays);
+  using to = await at(6_000_000, from.carried ?? "");
+  expect(to.seen).toMatchObject({ digest: from.digest, test: undefined, hasScore: false });
+});
+
+test("a pasted test that is abandoned during its grading replaces no run", async ({ lab: _ }) => {
+  using author = await Traveller.at("{}");
+  const { run } = author;
+  const reading = new AbortController();
+  const outcome = revise(author.controller, "player.html?scenario=crash-leader", reading.signal);
+  reading.abort();
+  expect(await outcome).toMatchObject({ isOpen: false });
+  expect(author.run === run).toBe(true);
 });
 
 test("only a score or a missing action needs the grading, and its result is reused", async ({

@@ -92,9 +92,15 @@ export class Places {
       }
     };
     if (cluster.controller.wanted.isResolving) {
-      this.#replacement = cluster.controller.source;
-      // The controller notes the link just after this event.
-      cluster.addEventListener("raft-ready", () => queueMicrotask(note), { once: true });
+      const wanted = cluster.controller.source;
+      this.#replacement = wanted;
+      const began = () => {
+        // The reader may have chosen another run meanwhile. The controller notes the link just after this event.
+        if (cluster.controller.source === wanted) {
+          queueMicrotask(note);
+        }
+      };
+      cluster.addEventListener("raft-ready", began, { once: true });
     } else {
       note();
     }

@@ -38,6 +38,10 @@ function warnBeforeLeaving(cluster: Node, work: Work): void {
 }
 
 class RaftEmbedding extends Part {
+  /** This is aborted when the dialog closes. */
+  declare whileOpen: AbortSignal;
+  /** Aborts the grading of the text that was pasted last. */
+  #reading: AbortController | undefined;
   /** The run as it was when the dialog was opened, or when it opened a figure. */
   #shown: { embeddings: Embeddings; project: Project; draft?: Draft } | undefined;
   #outcome: Outcome | undefined;
@@ -84,6 +88,11 @@ class RaftEmbedding extends Part {
 
   get #work(): Work {
     return Work.of(this.controller);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#reading?.abort();
   }
 
   override willUpdate(): void {
@@ -226,9 +235,16 @@ class RaftEmbedding extends Part {
   /** A text that can't be read stays in the field, where its author can correct it. */
   readonly #read = async ({ target }: Event) => {
     const field = target as HTMLTextAreaElement;
+    this.#reading?.abort();
+    this.#reading = new AbortController();
     if (field.value.trim() !== "") {
-      const outcome = revise(this.controller, field.value);
-      this.#outcome = outcome instanceof Promise ? await outcome : outcome;
+      const signal = AbortSignal.any([this.#reading.signal, this.whileOpen]);
+      const revised = revise(this.controller, field.value, signal);
+      const outcome = revised instanceof Promise ? await revised : revised;
+      if (signal.aborted) {
+        return;
+      }
+      this.#outcome = outcome;
     }
     if (this.#outcome?.isOpen) {
       field.value = "";

@@ -34,10 +34,14 @@ export interface Outcome {
 }
 
 /**
- * Opens the figure in a text, at once unless its test must be graded. If that fails, the present run and draft stay
- * unchanged.
+ * Opens the figure in a text, at once unless its test must be graded. If that fails or `signal` is aborted, the
+ * present run and draft stay unchanged.
  */
-export function revise(controller: Controller, text: string): Outcome | Promise<Outcome> {
+export function revise(
+  controller: Controller,
+  text: string,
+  signal = new AbortController().signal,
+): Outcome | Promise<Outcome> {
   const failed = (error: unknown) => ({
     isOpen: false,
     message: say(words.not_opened, { reason: sourceError(error) }),
@@ -48,6 +52,7 @@ export function revise(controller: Controller, text: string): Outcome | Promise<
     const { run } = controller;
     const finish = (resolved: Resolved) => {
       controller.platform.resumeLanguage?.();
+      signal.throwIfAborted();
       if ("refusal" in resolved) {
         return { isOpen: false, message: spelled(resolved.refusal.message) };
       }
@@ -59,7 +64,6 @@ export function revise(controller: Controller, text: string): Outcome | Promise<
       const others = tagCount > 1 ? say(words.first_of, { tags: tagCount }) : "";
       return { isOpen: true, message: joined("sentences", [words.opened, others]) };
     };
-    const { signal } = new AbortController();
     const resolved = controller.host.resolve({ source: figure.source }, figure.seed, signal);
     return resolved instanceof Promise ? resolved.then(finish).catch(failed) : finish(resolved);
   } catch (error) {

@@ -17,6 +17,8 @@ export class RaftEmbedDialog extends Part {
   #openings = 0;
   /** Lets time go on as it did before the dialog was opened. */
   #release: (() => void) | undefined;
+  /** Aborts the content's work when the dialog closes. */
+  #work = new AbortController();
 
   static override styles = [
     shared,
@@ -33,7 +35,7 @@ export class RaftEmbedDialog extends Part {
   ];
 
   override render() {
-    const content = html`<raft-embedding .controller=${this.controller}></raft-embedding>`;
+    const content = html`<raft-embedding .controller=${this.controller} .whileOpen=${this.#work.signal}></raft-embedding>`;
     return html`
       <button part="opener" title=${words.embed_about} @click=${this.#open}>
         ${words.embed}
@@ -49,6 +51,9 @@ export class RaftEmbedDialog extends Part {
   readonly #toggling = (event: ToggleEvent) => {
     coverMenu(event);
     returnFocus(event);
+    if (event.newState === "closed") {
+      this.#work.abort();
+    }
   };
 
   readonly #toggled = ({ newState }: ToggleEvent) => {
@@ -78,6 +83,7 @@ export class RaftEmbedDialog extends Part {
       return;
     }
     this.#openings += 1;
+    this.#work = new AbortController();
     this.requestUpdate();
     this.#popover()?.showPopover();
     this.#popover()?.focus();

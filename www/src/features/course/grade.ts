@@ -37,11 +37,7 @@ export function withScore(
   const results = kept.get(controller) ?? new Map<string, GradedRun>();
   kept.set(controller, results);
   const key = `${recording.seed} ${JSON.stringify({ ...recording.scenario, seed: undefined })}`;
-  const unscored = () => ({
-    ...opening,
-    run: withoutTest(recording),
-    remark: () => words.no_score,
-  });
+  const unscored = (remark: () => string) => ({ ...opening, run: withoutTest(recording), remark });
   const scored = (graded: GradedRun): Opening => {
     results.delete(key);
     results.set(key, graded);
@@ -53,13 +49,17 @@ export function withScore(
       ? { ...graded.recording, ...(shown && { shown }) }
       : onGradedRun(recording, graded);
     const builtInTest = graded.built_in;
-    return run ? { ...opening, run, hasOwnSeed, graded, builtInTest, isDriven: true } : unscored();
+    return run
+      ? { ...opening, run, hasOwnSeed, graded, builtInTest, isDriven: true }
+      : unscored(() => words.no_score);
   };
   const known = results.get(key);
   return known
     ? scored(known)
     : grade(controller, recording, signal).then(scored, (error: unknown) =>
-        isBare ? refusalOf(opening, () => errorText(error)) : unscored(),
+        isBare
+          ? refusalOf(opening, () => errorText(error))
+          : unscored(() => say(words.not_graded, { reason: errorText(error) })),
       );
 }
 

@@ -138,8 +138,10 @@ function momentOf({ view }: Frame): Moment {
   return { events: view.events, at_us: view.now_us };
 }
 
-function headline({ row, recording, end }: GradedRun, hasVerdict: boolean): string {
-  const names = { title: row.file, seed: String(recording.seed) };
+function headline({ built_in, row, recording, end }: GradedRun, hasVerdict: boolean): string {
+  // Any scenario can have the title of a built-in test.
+  const title = built_in ?? say(words.custom, { title: row.file });
+  const names = { title, seed: String(recording.seed) };
   if (!hasVerdict) {
     return say(words.running, { ...names, end: seconds(end.at_us) });
   }

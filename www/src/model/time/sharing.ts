@@ -202,8 +202,9 @@ export class Sharing {
     const scenario = scenarioOf(withoutTest(recording));
     const goal = run.look((world) => ({ events: world.events, digest: world.digest() }));
     const digest = goal && digestOf(scenario, recording.seed, goal.events);
+    const hasTest = recording.scenario.test !== undefined;
     if (digest === undefined || digest !== goal?.digest) {
-      status.show(words.no_timed_actions);
+      status.show(hasTest ? words.no_timed_test : words.no_timed_actions);
       return;
     }
     const message = store.platform.download(
@@ -211,7 +212,6 @@ export class Sharing {
       "application/json",
       JSON.stringify(scenario, null, 2),
     );
-    const hasTest = recording.scenario.test !== undefined;
     status.show(joined("sentences", [message, words.same_digest, hasTest && words.score_stays]));
   }
 
