@@ -53,9 +53,9 @@ pub fn check_figure(
     given.collect()
 }
 
-/// Returns a warning if an attribute is really a field of the scenario.
+/// Returns a warning if an attribute is really a field of the scenario, is misspelt, or has typographic quotes.
 /// @internal
-#[wasm_bindgen(js_name = misplacedField)]
-pub fn misplaced_field(attribute: &str, value: &str) -> Option<String> {
-    findings::misplaced_field(attribute, value)
+#[wasm_bindgen(js_name = attributeWarning)]
+pub fn attribute_warning(attribute: &str, value: &str) -> Option<String> {
+    findings::attribute_warning(attribute, value)
 }

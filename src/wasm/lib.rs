@@ -50,7 +50,7 @@ pub use course::{
 use error::throw;
 pub use error::{SimulationError, SimulationErrorCode};
 #[doc(hidden)]
-pub use findings::{FigureFinding, check_figure, misplaced_field};
+pub use findings::{FigureFinding, attribute_warning, check_figure};
 pub use kind::is_document;
 pub use lesson::{exercise_link, is_called, is_exercise, lesson_with_seed, read_lesson, rulings};
 pub use link::{is_link, link_of, open_link, open_test_link, test_link_of};

@@ -9,16 +9,16 @@
 //! # Ok::<(), raftarium_sim::scenario::ScenarioError>(())
 //! ```
 
+mod attributes;
 mod rehearsal;
 
 use std::ops::Range;
 
-use raftarium_input::plain::echo;
 use raftarium_sentence::{Join, Text, sentence};
 use raftarium_sim::Recording;
-use raftarium_sim::scenario::{Scenario, ScenarioError, demonstrations, from_json, shipped};
-use serde::de::IgnoredAny;
+use raftarium_sim::scenario::{ScenarioError, demonstrations, shipped};
 
+pub use self::attributes::attribute_warning;
 use self::rehearsal::Rehearsal;
 use crate::document::Document;
 use crate::lesson::{Lesson, Step};
@@ -69,27 +69,6 @@ pub fn check(text: &str, showing: Showing) -> Result<Vec<Finding>, ScenarioError
         }
     }
     Ok(findings)
-}
-
-/// Returns a warning if an attribute of `<raft-cluster>` is really a field of the scenario. It stays in English, like
-/// the other warnings about attributes.
-pub fn misplaced_field(attribute: &str, value: &str) -> Option<String> {
-    let field = attribute.replace('-', "_");
-    // `seed` is our attribute too, and `title` is one of HTML.
-    if !Scenario::FIELDS.contains(&field.as_str()) || matches!(attribute, "seed" | "title") {
-        return None;
-    }
-    let json = if value.is_empty() {
-        "true".into()
-    } else if from_json::<IgnoredAny>(value).is_ok() {
-        echo(value)
-    } else {
-        format!("\"{}\"", echo(value).replace('"', "\\\""))
-    };
-    let json = json.replace('\'', "&#39;");
-    Some(format!(
-        "The attribute `{attribute}` is ignored. It belongs in the scenario's JSON, as in scenario='{{\"{field}\": {json}}}'."
-    ))
 }
 
 /// A run as its author wrote it.

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::ops::Range;
 
 use raftarium_input::plain::seconds;
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 use raftarium_sim::action::Action;
 use raftarium_sim::notice::TraceEvent;
 use raftarium_sim::scenario::{Party, ScenarioError, StoryEvent, StoryStep};
@@ -74,7 +74,8 @@ impl Rehearsal {
                     |later: usize| steps[later].on.is_none() && claim_of(later).is_none();
                 return Ok((index..steps.len()).all(is_certain));
             } else {
-                self.blame(index..steps.len(), self.absence(index, step, until_us));
+                let text = self.with_earlier_times(self.absence(index, step, until_us));
+                self.blame(index..steps.len(), text);
                 break;
             }
             // A step shows the end of its microsecond.
@@ -122,6 +123,22 @@ impl Rehearsal {
             }
             _ => sentence!(step_too_late, step, limit = WAIT_SECONDS),
         }
+    }
+
+    /// Adds the times at which the steps so far came, since the mistake is often in one of those.
+    fn with_earlier_times(&self, absence: Text) -> Text {
+        let moments = self.world().story();
+        if moments.is_empty() {
+            return absence;
+        }
+        let times = moments.iter().enumerate().map(|(index, moment)| {
+            sentence!(step_at, step = index + 1, time = seconds(moment.at_us))
+        });
+        let times = Text::List(Join::Clauses, times.collect());
+        Text::List(
+            Join::Sentences,
+            [absence, sentence!(earlier_steps, times)].into(),
+        )
     }
 
     fn check_claim(&mut self, index: usize, claim: &Goal) -> Result<(), ScenarioError> {

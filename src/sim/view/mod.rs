@@ -358,6 +358,8 @@ pub struct Counters {
     pub abandoned_operations: u64,
     /// Operations that were sent only once, and ended with a redirect.
     pub redirected_operations: u64,
+    /// Redirects that have reached a client, whether or not it then sent its request again.
+    pub redirects: u64,
     /// Operations that were sent more than once before they were answered.
     pub retried_operations: u64,
     /// Elections won.

@@ -1,6 +1,6 @@
 //! Tests the check of a cluster's captions and actions, which the guide and the element use too.
 
-use raftarium_runs::findings::{Showing, check, misplaced_field};
+use raftarium_runs::findings::{Showing, attribute_warning, check};
 use raftarium_sentence::Text;
 use raftarium_sim::scenario::{demonstrations, shipped};
 use serde_json::{Value, json};
@@ -76,6 +76,15 @@ fn a_caption_whose_event_never_comes_is_one_mistake() {
         message.contains("kind: append_entries, from: 2, to: 3"),
         "{message}"
     );
+}
+
+#[test]
+fn a_caption_that_never_comes_is_reported_with_the_times_of_the_earlier_ones() {
+    let steps = json!([{}, { "at_us": 250_000 }, { "on": "log_truncated" }]);
+    let found = check(&figure(steps, &[]).to_string(), NARRATED).unwrap();
+    let message = found[0].text.english();
+    assert!(message.contains("; step 2 came at 0.25"), "{message}");
+    assert!(!message.contains("step 3 came"), "{message}");
 }
 
 #[test]
@@ -218,10 +227,30 @@ fn a_field_in_place_of_an_attribute_gets_its_right_spelling() {
             r#"{"candidates_catch_up": true}"#,
         ),
     ] {
-        let warning = misplaced_field(attribute, value).unwrap();
+        let warning = attribute_warning(attribute, value).unwrap();
         assert!(warning.contains(&format!("scenario='{json}'")), "{warning}");
     }
     let page = "<raft-cluster replicas=3 title=Mine seed=1></raft-cluster>";
+    assert_eq!(findings("a.html", page, 0), ["1 warning"]);
+}
+
+#[test]
+fn a_misspelt_attribute_and_typographic_quotes_get_their_right_spelling() {
+    for (attribute, value, meant) in [
+        ("scenaro", "failover", "`scenario`"),
+        ("pause", "", "`paused`"),
+        ("levle", "steps", "`level`"),
+        ("scenario", "“failover”", "scenario=\"failover\""),
+        ("parts", "“ring", "parts=\"…\""),
+    ] {
+        let warning = attribute_warning(attribute, value).expect(attribute);
+        assert!(warning.contains(meant), "{warning}");
+    }
+    let others = "part slot style class id dir is inert hidden popover role title label width name :scenario data-poster";
+    for attribute in others.split(' ') {
+        assert_eq!(attribute_warning(attribute, "“a”"), None);
+    }
+    let page = "<raft-cluster scenaro=failover part=figure></raft-cluster>";
     assert_eq!(findings("a.html", page, 0), ["1 warning"]);
 }
 

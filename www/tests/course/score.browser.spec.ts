@@ -2,7 +2,7 @@
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, openAsVisitor, test, view } from "../cluster.js";
-import { host, printed, rehost } from "../element/host-page.js";
+import { host, printed, rehost, replaceBody } from "../element/host-page.js";
 import { showTab, use } from "../menus.mjs";
 import { pinned, ROWS, SHORT } from "./pinned.js";
 import { expectFigures, press, strip } from "./strip.js";
@@ -86,6 +86,26 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
     await expect(strip(cluster).getByRole("status")).toContainText("crash-leader, seed 1");
   });
 
+  await test.step("the list follows its newest line, also if lines arrive before its own scroll event", async () => {
+    await rehost(page, tag('scenario="simple-reads" paused'));
+    await goTo(cluster, 8_000_000);
+    const list = cluster.locator("raft-event-list");
+    const belowPx = () => list.evaluate((it) => it.scrollHeight - it.scrollTop - it.clientHeight);
+    await expect.poll(() => list.evaluate((it) => it.scrollTop)).toBeGreaterThan(100);
+    await list.evaluate((it) => {
+      it.shadowRoot?.querySelector("ol")?.style.setProperty("padding-block-end", "200px");
+      it.dispatchEvent(new Event("scroll"));
+      it.shadowRoot?.querySelector("ol")?.style.removeProperty("padding-block-end");
+    });
+    await goTo(cluster, 9_000_000);
+    await expect(list.locator("li").last()).toContainText(/8\.9\d\d|9\.000/);
+    await expect.poll(belowPx).toBeLessThan(2);
+
+    await list.locator("summary").last().click();
+    await expect(list.locator("details[open] code")).toBeInViewport({ ratio: 1 });
+    await expect.poll(belowPx).toBeLessThan(24);
+  });
+
   await test.step("a test ignores a seed that is no number", async () => {
     await rehost(page, tag(`scenario='${JSON.stringify(SHORT)}' seed="one" paused`));
     await expect(strip(cluster).getByRole("status")).toContainText(
@@ -109,6 +129,11 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
       );
     expect(await errorAt("ring score", pinned("malformed.json"))).toContain("lifetime: must be");
     await expect(strip(cluster)).toHaveCount(0);
+  });
+
+  await test.step("typographic quotes get their right spelling", async () => {
+    await replaceBody(page, "<raft-cluster scenario=“crash-leader”></raft-cluster>");
+    await expect(cluster.getByRole("alert")).toContainText('Write scenario="crash-leader"');
   });
 
   await test.step("paper has the picture and the score of one moment, also of a figure that was never in view", async () => {
@@ -144,12 +169,31 @@ test("a tag plays a test with its score", async ({ sharedPage: page }) => {
 test("the site keeps a graded run through its link, a reload, Back and another section", async ({
   page,
 }) => {
+  await page.addInitScript(() => {
+    const announced: unknown[] = [];
+    Object.assign(window, { announced });
+    void customElements.whenDefined("raft-cluster").then(() =>
+      document.querySelector("raft-cluster")?.controller.observe({
+        stateChanged: (_before, { spoken }) => void (spoken && announced.push(spoken)),
+      }),
+    );
+  });
   const cluster = await openAsVisitor(page, "#course.crash-leaders");
   const status = strip(cluster).getByRole("status");
   const expectAt = async (title: string, us: number) => {
     await expect(status).toContainText(title);
     await expect.poll(async () => (await view(cluster)).now_us).toBe(us);
   };
+  await test.step("the run introduces itself, has no live speed, and invites no crash", async () => {
+    // The next announcement follows soon.
+    await expect
+      .poll(() => page.evaluate(() => Reflect.get(window, "announced")))
+      .toContainEqual(expect.stringMatching(/^crash-leaders, seed 1.*The test ends at 37/));
+    await expect(
+      cluster.locator(".speed").getByRole("status", { includeHidden: true }),
+    ).toHaveCount(0);
+    await expect(cluster.locator("p.offer")).toHaveCount(0);
+  });
   await press(cluster, "Go to the end");
   await expectFigures(cluster, ROWS.find(({ name }) => name === "crash-leaders")?.figures);
   await expect(page).toHaveURL(/#course\.crash-leaders\.1\.\d+-37000000\./);
@@ -178,7 +222,7 @@ test("the site keeps a graded run through its link, a reload, Back and another s
     await expect.poll(() => new URL(page.url()).hash).toBe(fragment);
     await page.reload();
     await expectAt("simple-reads, seed 7", now_us);
-    await cluster.getByText("JSON: redirect").click();
+    await strip(cluster).getByText("JSON: redirect").click();
     await expect(cluster.locator("details[open] code")).toContainText('"redirect"');
   });
 
@@ -207,6 +251,14 @@ test("the site keeps a graded run through its link, a reload, Back and another s
     await page.keyboard.press("Escape");
     await expect.poll(said, { timeout: 30_000 }).not.toContain("Grading");
     expect(await call(cluster, ({ run }) => run?.scenario.title)).toBe("advanced-all");
+  });
+
+  await test.step("“Embed” confirms “Copy” in the dialog", async () => {
+    await use(cluster, "Embed");
+    await cluster.getByRole("dialog").getByRole("button", { name: "Copy" }).click();
+    await expect(cluster.locator("raft-embedding .said")).toContainText(/clipboard|field/);
+    await expect(cluster.locator("raft-embedding .said")).toBeInViewport();
+    await page.keyboard.press("Escape");
   });
 
   await test.step("a run that is chosen during a grading does not get the origin of the test's link", async () => {

@@ -111,6 +111,16 @@ test("only the unchanged built-in test gets its name on the strip and on paper",
   }
 });
 
+test("“Next redirect” shows the redirect with its JSON", async ({ lab: _ }) => {
+  using scored = await Scored.start("crash-leader");
+  expect(scored.texts(".redirect")).toEqual([""]);
+  scored.press("Next redirect");
+  expect(scored.texts(".redirect")[0]).toMatch(/^R\d redirects C\d's “put/);
+  expect(JSON.parse(scored.texts("code")[0] ?? "")).toMatchObject({ type: "redirect" });
+  scored.seekTo(6_000_000);
+  expect(scored.texts(".redirect")).toEqual([""]);
+});
+
 test("a failing file's waiting requests fail only at the end", async ({ lab: _ }) => {
   const kill = { type: "kill_non_leader", time: 1 };
   using scored = await Scored.start(JSON.stringify({ ...SHORT, events: [kill, kill] }));

@@ -4,7 +4,10 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/embed.json" with { type: "json" };
 import { type Action, readLesson, type Step } from "../../pkg/raftarium.js";
+import { seconds } from "../../src/base/text/names.js";
+import { say } from "../../src/base/text/say.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { captionFields } from "../../src/cluster/captions/caption-fields.js";
 import { Draft } from "../../src/cluster/captions/draft.js";
 import { givenByLesson } from "../../src/cluster/captions/given.js";
 import { stepsOf } from "../../src/cluster/captions/moments.js";
@@ -16,6 +19,7 @@ import { goOn, inCopy } from "../../src/model/world/copies.js";
 import { FIRST_SPEED } from "../../src/model/world/speed.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
 import { put } from "../lessons/learner.js";
+import { textsIn as renderedTextsIn, textIn } from "../rendered.js";
 import { EVERY_CASE, seeds } from "../wide.js";
 import { CRASH, randomRun } from "./random-run.js";
 
@@ -48,6 +52,22 @@ class Author extends Driver {
 const stepsIn = ({ rows }: Draft) => stepsOf(rows.filter((row) => row.text && !row.isRemoved));
 const textsIn = (draft: Draft) => stepsIn(draft).map(({ say }) => say);
 const asideIn = ({ setAside }: Draft) => setAside.map(({ text }) => text);
+
+test("the dialog shows that an inserted caption cuts the one before it short", () => {
+  const author = new Author('{"seed": 7}');
+  author.actAt(1_000_000, put("1"));
+  const notes = () =>
+    renderedTextsIn(
+      captionFields(author.draft, () => undefined),
+      ".cut",
+    );
+  const full = seconds(stepsIn(author.draft)[2]?.at_us ?? 0);
+  author.controller.time.jumpTo(1_005_000);
+  expect(notes()).toEqual([]);
+  author.write(/^moment/, "It waits.");
+  const time = seconds(stepsIn(author.draft)[2]?.at_us ?? 0);
+  expect(notes()).toEqual([textIn(say(words.cut_short, { time, full }))]);
+});
 
 test("the paused moment gets a caption, and the step before it ends there at the latest", () => {
   const author = new Author('{"seed": 7}');

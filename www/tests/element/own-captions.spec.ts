@@ -1,7 +1,12 @@
 /** An author's own caption stands under what it describes. These tests need no browser. */
 import { expect, test } from "@playwright/test";
 import type { Action, Notice, Scenario, View } from "../../pkg/raftarium.js";
-import { type Caption, stepsOf, suggestedCaptions } from "../../src/cluster/captions/moments.js";
+import {
+  type Caption,
+  narratedStepsOf,
+  stepsOf,
+  suggestedCaptions,
+} from "../../src/cluster/captions/moments.js";
 import { goOn, inCopy, playedTo } from "../../src/model/world/copies.js";
 import { type Learner, put, withLearner } from "../lessons/learner.js";
 import { EVERY_CASE, seeds } from "../wide.js";
@@ -86,6 +91,37 @@ test(
 );
 
 test(
+  "an action at the very moment of a victory belongs to the next step, and the election keeps its own",
+  withLearner((learner) => {
+    const crash: [number, Action] = [1_000_000, CRASH];
+    const victoryUs = record(learner, { seed: 7 }, [crash]).captions.at(-2)?.at_us ?? 0;
+    for (const action of [put("1"), CRASH]) {
+      const run = record(learner, { seed: 7 }, [crash, [victoryUs - 1_000_000, action]]);
+      expect(run.captions[3]?.key).toContain("leader_elected");
+      const [, , , election, next] = play(learner, run.link, run.captions);
+      const hasActed = (view: View) =>
+        view.clients[0]?.current !== undefined || running(view).length < 4;
+      expect(election && roles(election.last)).toContain("leader");
+      expect([election && hasActed(election.last), next && hasActed(next.first)]).toEqual([
+        false,
+        true,
+      ]);
+
+      // The step also ends there if it is watched, and not skipped.
+      learner.guide.show(2);
+      learner.guide.next();
+      learner.watch(() => expect(hasActed(learner.view)).toBe(false));
+      learner.drawFrame();
+      expect(learner.view.events).toBe(election?.last.events);
+
+      // The narrator holds back an action that has its caption's time.
+      const narrated = narratedStepsOf(run.captions, run.recording).slice(3, 5);
+      expect(narrated.map(({ at_us }) => at_us)).toEqual([victoryUs, victoryUs + 1]);
+    }
+  }),
+);
+
+test(
   "the last action keeps its consequences under slow timers, but not those of a later planned action",
   withLearner((learner) => {
     const slow = { seed: 7, timing: { tick_us: 100_000 } };
@@ -157,8 +193,8 @@ function checkRandomRun(learner: Learner, seed: number): void {
       const leads = (view: View) =>
         running(view).some(({ role, term }) => role === "leader" && term === victory.term);
       expect(!victory || leads(last), label).toBe(true);
-      // An election's step ends early if its winner stops leading.
-      if (!victory || leads(world.view())) {
+      // An election's step ends early if its winner stops leading, or an action shares its microsecond.
+      if (!victory || (leads(world.view()) && !actionsUs.includes(at_us))) {
         expect(picture(last), label).toEqual(picture(world.view()));
       }
     }

@@ -97,6 +97,13 @@ test("the rows say which replicas are behind, lack a key, or are down", () => {
   expect(picture.texts.map(({ mark }) => mark.text)).toContain("✕ R5 is down");
 });
 
+test("a crashed replica no longer counts once it has been removed", () => {
+  const world = withThreeKeys();
+  world.apply({ crash: { replica: 5 } });
+  world.apply({ change_membership: { voters: [1, 2, 3, 4] } });
+  expect(listedRows(drawn(runFor(world, 1_000_000)))).toContainEqual(["name", "Alice", "all 4"]);
+});
+
 test("a third key leaves the cells their height, and the list only grows", () => {
   const world = ask(started({ replicas: 5 }), put("x", "1"), put("y", "2"));
   const before = drawn(world).layout.logs;

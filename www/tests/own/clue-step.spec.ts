@@ -1,5 +1,6 @@
 /** A failure opens at the step that its clue describes, and a storm of messages is cut short. */
 
+import words from "../../../src/text/en/workbench.json" with { type: "json" };
 import type { Stage } from "../../src/base/text/stage-names.js";
 import { harmOf } from "../../src/features/own/workbench/run/harm.js";
 import { expect, test } from "../cluster.js";
@@ -113,7 +114,8 @@ test("a text that says NaN is no NaN, but one in a Map is", async () => {
 
 test("a timer that is not cancelled opens the first needless timeout, where it is set", async () => {
   const code = edited([/(?<=function waitForLeader\(\) {\s+)clearTimer\(timer\);/, ""]);
-  const { recording, step, marked } = await afterTest(code, ...STAYS);
+  const { recording, step, marked, marks } = await afterTest(code, ...STAYS);
+  expect(marks?.notes.values().toArray()).toContain(words.timer_here);
   const second = recording?.run.states.find(({ term }) => term === 2);
   expect(recording?.blamed?.us).toBe(second?.at_us);
   expect(marked).toContain("setTimer(TIMEOUT_MS");
@@ -122,8 +124,13 @@ test("a timer that is not cancelled opens the first needless timeout, where it i
 
 test("replicas that keep timing out together are advised to draw a random timeout", async () => {
   const code = solution("elections").replace(" * (1 + Math.random())", "");
-  const { recording, step, marked } = await afterTest(code, "elections", /^Replicas that start/);
+  const { recording, step, marked, marks } = await afterTest(
+    code,
+    "elections",
+    /^Replicas that start/,
+  );
   expect(recording?.run.failure?.causes).toEqual(["TimeoutRange"]);
+  expect(marks?.notes.values().toArray()).toContain(words.timeout_here);
   expect(textsIn(step, ".step-clue")[0]).toContain("split the vote");
   expect(marked).toContain("setTimer(TIMEOUT_MS");
 });

@@ -6,7 +6,7 @@ import { textsIn } from "../rendered.js";
 import { reportText } from "../report/text.js";
 import { EVERY_CASE } from "../wide.js";
 import { afterRun, afterRuns, page as model } from "./model/bench.js";
-import { ONE_SERVER } from "./workbench.js";
+import { ONE_SERVER, solution } from "./workbench.js";
 
 const CORRECT = model.EXAMPLES.right.code ?? "";
 
@@ -86,8 +86,9 @@ test("code that can't go on is told why and where", async () => {
     ["let a;", /no function onMessage/],
     [handler("body.no.term;"), /threw an error\s+Line 2: TypeError.*term/],
     [`async ${handler("await 1; fetch;")}`, /Line 2: .*'fetch' is not defined/],
-    // At some points of a loop, the interpreter knows only the first line of the function.
-    [handler("try { while (from) body.a = 1; } catch {}"), /endless loop\s+Line [12]/],
+    // At some points of a loop, the interpreter names an earlier line.
+    [handler("if (!from) {\nlog(from);\n}\nwhile (true) {}"), /endless loop\s+Line 5/],
+    [handler("try { while (from) body.a = 1; } catch {}"), /endless loop\s+Line 2/],
     [
       handler(`const { m } = structuredClone({ m: new Map([[1, new Set([2])]]) });
         console.table(m); console.assert(false, "so");
@@ -99,6 +100,13 @@ test("code that can't go on is told why and where", async () => {
   ] as const) {
     expect.soft((await afterRun(code)).verdict, code).toMatch(verdict);
   }
+});
+
+test("code that uses `reply` is not advised to use it", async () => {
+  const code = solution("store").replace("value: store.get(key)", "value: store[key]");
+  const { verdict } = await afterRun(code, "store");
+  expect(verdict).toMatch(/read_ok.* has the key/);
+  expect(verdict).not.toContain("not with send");
 });
 
 test("a log and a store each show leaders, losses and the failure", async () => {

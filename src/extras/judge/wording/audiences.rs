@@ -1,7 +1,7 @@
 //! The advice that differs for an audience. Each function returns `None` if the general advice fits.
 
 use super::Language::{self, Go, JavaScript, Python};
-use crate::data::failure::Cause;
+use crate::data::failure::{Cause, Defect, Problem, Symptom};
 use crate::data::stage::Stage;
 
 /// Returns advice without flags, files or threads, which the page's workbench does not have.
@@ -19,6 +19,21 @@ pub(super) fn page(cause: Cause) -> Option<&'static str> {
         Cause::InitUnanswered => text!(page_init_unanswered),
         _ => return None,
     })
+}
+
+/// Returns the workbench's advice for a symptom that says more than its cause.
+pub(super) fn page_symptom(symptom: &Symptom) -> Option<&'static str> {
+    match symptom {
+        Symptom::Replica {
+            problem:
+                Problem::MalformedAnswer {
+                    defect: Defect::NoReplyId { .. },
+                    ..
+                },
+            ..
+        } => Some(text!(page_no_reply_id)),
+        _ => None,
+    }
 }
 
 /// Returns advice with the names of a starter's functions.

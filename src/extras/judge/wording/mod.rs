@@ -62,6 +62,11 @@ impl Failure {
 
     /// Returns the advice for each possible cause. It is empty if the evidence fits no cause or too many.
     pub fn advice(&self) -> Vec<&'static str> {
+        if self.audience.setup == Setup::Page
+            && let Some(advice) = self.symptom.as_deref().and_then(audiences::page_symptom)
+        {
+            return vec![advice];
+        }
         self.named_causes()
             .iter()
             .map(|&cause| self.audience.advice(cause))

@@ -2,7 +2,7 @@
  * Tells an author of the mistakes in a tag. The messages stay in English, so that people can search for them.
  * `src/extras/figures/adapters/pages/cluster_attributes.rs` finds the same mistakes during a build.
  */
-import { misplacedField } from "../../../pkg/raftarium.js";
+import { attributeWarning } from "../../../pkg/raftarium.js";
 import { CODES } from "../../base/languages/language-files.js";
 import { givenTranslations, matching } from "../../base/languages/translations.js";
 import { enterCore } from "../../base/wasm/load.js";
@@ -33,11 +33,11 @@ export class Mistakes {
     }
   }
 
-  /** Warns of each field of a scenario that is written as an attribute. The core must be loaded. */
+  /** Warns of each attribute that is misspelt, has typographic quotes, or is a scenario's field. The core must be loaded. */
   checkFields(): void {
     // The rest of a cut-off JSON may have any word.
     for (const { name, value } of isCutOff(this.#host) ? [] : this.#host.attributes) {
-      const warning = enterCore(() => misplacedField(name, value));
+      const warning = enterCore(() => attributeWarning(name, value));
       if (warning) {
         this.#warn(warning);
       }
@@ -59,6 +59,11 @@ export class Mistakes {
     }
     if (source === this.#host.getAttribute("scenario") && isCutOff(this.#host)) {
       return this.#warn(CUT_OFF);
+    }
+    const name = ["scenario", "link"].find((name) => source === this.#host.getAttribute(name));
+    const warning = name && enterCore(() => attributeWarning(name, source));
+    if (warning) {
+      return this.#warn(warning);
     }
     if (!/[{[<#\n]|%23/.test(source) && /\/|\.json/i.test(source)) {
       return this.#warn(`\`scenario\` can't load a file. Write src="${source}" instead.`);

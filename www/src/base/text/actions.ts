@@ -11,6 +11,7 @@ import type {
   MessageSummary,
   Protocol,
   Ratio,
+  ReplicaView,
   Target,
   Timers,
 } from "../../../pkg/raftarium.js";
@@ -271,4 +272,10 @@ function latencyText(latency: Latency): string {
   return minUs === maxUs
     ? duration(minUs)
     : say(words.latency_range, { min: duration(minUs), max: duration(maxUs) });
+}
+
+/** Says what a replica's snapshot covers, and why its log may still show those entries. */
+export function snapshotText({ snapshot_index: index, log }: ReplicaView): string {
+  const keeps = log.first_index <= index && words.snapshot_keeps;
+  return joined("sentences", [say(words.snapshot_covers, { index }), keeps]);
 }

@@ -4,7 +4,7 @@ import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/embed.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import type { Draft, Row, Unreached } from "./draft.js";
+import type { Cut, Draft, Row, Unreached } from "./draft.js";
 import type { Caption } from "./moments.js";
 
 /** A title of this length is within the core's limit in any script. */
@@ -39,6 +39,10 @@ export const captionStyles = css`
     border-style: dashed;
     background: var(--_ground);
   }
+  .row .cut {
+    grid-column: 1 / -1;
+    margin: 0;
+  }
   .aside {
     margin-block: 0.75rem 0.5rem;
   }
@@ -54,7 +58,7 @@ export const captionStyles = css`
 
 /** `changed` is called after each change to the draft. */
 export function captionFields(draft: Draft, changed: () => void) {
-  const { rows, setAside, unreached } = draft;
+  const { rows, setAside, unreached, cutShort } = draft;
   const retitle = ({ target }: Event) => {
     draft.title = (target as HTMLInputElement).value;
     draft.isEdited = true;
@@ -64,14 +68,14 @@ export function captionFields(draft: Draft, changed: () => void) {
       <span>${words.title}</span>
       <input maxlength=${TITLE_LENGTH_MAX} .value=${live(draft.title ?? words.usual_title)} @input=${retitle} />
     </label>
-    ${rows.map((row, index) => field(draft, row, index + 1, changed))}
+    ${rows.map((row, index) => field(draft, row, index + 1, cutShort.get(row.key), changed))}
     ${setAside.length > 0 ? html`<p class="aside">${words.set_aside}</p>` : nothing}
     ${setAside.map((caption, index) => oldField(draft, caption, `old-${index + 1}`, changed))}
     ${unreached.length > 0 ? html`<p class="aside">${words.unreached}</p>` : nothing}
     ${unreached.map((caption) => oldField(draft, caption, `unreached-${caption.number}`, changed))}`;
 }
 
-function field(draft: Draft, row: Row, number: number, changed: () => void) {
+function field(draft: Draft, row: Row, number: number, cut: Cut | undefined, changed: () => void) {
   const { at_us, text, isRemoved, suggestion = words.for_this_moment } = row;
   const write = ({ target }: Event) => {
     draft.write(row, (target as HTMLTextAreaElement).value);
@@ -88,6 +92,7 @@ function field(draft: Draft, row: Row, number: number, changed: () => void) {
     <textarea id=${id} dir="auto" aria-label=${label} placeholder=${suggestion}
       ?disabled=${isRemoved} .value=${live(text)} @input=${write}></textarea>
     <button class="plain" aria-describedby=${id} @click=${toggle}>${isRemoved ? words.restore : words.remove}</button>
+    ${cut ? html`<p class="cut" role="alert">${say(words.cut_short, { time: seconds(cut.endUs), full: seconds(cut.fullUs) })}</p>` : nothing}
   </div>`;
 }
 

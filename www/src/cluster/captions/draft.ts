@@ -5,10 +5,13 @@
 import type { Intervention, Recording } from "../../../pkg/raftarium.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import type { Given } from "./given.js";
-import { type Caption, END, suggestedCaptions } from "./moments.js";
+import { type Caption, END, stepsOf, suggestedCaptions } from "./moments.js";
 
 /** The most steps that a lesson can have. */
 export const STEPS_MAX = 64;
+
+/** The key of an inserted caption begins with this word. */
+const MOMENT = "moment";
 
 /** A caption that was given, or that the author has touched. */
 interface Entry extends Omit<Caption, "text"> {
@@ -31,6 +34,12 @@ export interface Unreached {
   /** Its place among the given captions, from 1. */
   readonly number: number;
   readonly text: string;
+}
+
+/** The end of a step, and the end that it would have without the inserted captions. */
+export interface Cut {
+  readonly endUs: number;
+  readonly fullUs: number;
 }
 
 export class Draft {
@@ -98,7 +107,7 @@ export class Draft {
     const others = placed.filter((entry) => !isGiven(entry) && !this.#suggestionFor(entry));
     const rows = [...given, ...suggested, ...others].map((row) => this.#rowOf(row));
     const { nowUs } = this.seen;
-    const key = `moment ${nowUs}`;
+    const key = `${MOMENT} ${nowUs}`;
     // The end moves on with the run, so it stands for no moment, and follows a caption for the same time.
     const isOpenEnd = (row: Row) =>
       row.key.startsWith(END) && !row.given && row.suggestion !== undefined;
@@ -110,6 +119,27 @@ export class Draft {
       .map((row) => (row.given ? row : this.#beforeLaterAction(row)))
       .sort((a, b) => a.at_us - b.at_us || Number(isOpenEnd(a)) - Number(isOpenEnd(b)))
       .map((row) => (row.given ? this.#beforeLaterAction(row) : row));
+  }
+
+  /** The captions that the figure gets. */
+  get kept(): Row[] {
+    return this.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
+  }
+
+  /** The captions that end earlier because of an inserted one, by their keys. */
+  get cutShort(): Map<string, Cut> {
+    // In the narrator's line, a caption has no end of its own.
+    const kept = this.given?.isNarrated ? [] : this.kept;
+    const steps = stepsOf(kept);
+    const others = kept.filter(({ key }) => !key.startsWith(MOMENT));
+    const fullSteps = stepsOf(others);
+    return new Map(
+      others.flatMap((row, index) => {
+        const endUs = steps[kept.indexOf(row)]?.at_us ?? 0;
+        const fullUs = fullSteps[index]?.at_us ?? 0;
+        return endUs < fullUs ? [[row.key, { endUs, fullUs }]] : [];
+      }),
+    );
   }
 
   /** The author's captions for moments that the run no longer has. */

@@ -150,7 +150,7 @@ export class Embeddings {
   }
 
   withCaptions(draft: Draft): Embedding {
-    const kept = draft.rows.filter(({ text, isRemoved }) => !isRemoved && text.trim() !== "");
+    const { kept } = draft;
     const { lesson: given, isNarrated = false } = draft.given ?? {};
     const steps = isNarrated
       ? narratedStepsOf(kept, this.#recording)

@@ -8,6 +8,7 @@ import { say } from "../../base/text/say.js";
 import { moveText } from "../../model/narrator/moves.js";
 import { CONSEQUENCES_US, changesAfter } from "../../model/world/consequences.js";
 import { goOn, inCopy, playedTo } from "../../model/world/copies.js";
+import { actionAfter } from "../../model/world/end-of-plot.js";
 import { RunningWorld } from "../../model/world/running-world.js";
 
 /** A lesson lasts at least this long after the last action. */
@@ -30,7 +31,10 @@ export interface GivenStep {
   readonly arrival?: Arrival;
 }
 
-/** The arrival for which a scenario's caption waits. Its step keeps it, because the picture then shows the message. */
+/**
+ * The event at which a caption's step ends. The picture then shows the message that has arrived, or the winner of an
+ * election before an action of the same microsecond.
+ */
 type Arrival = Pick<Step, "on" | "replica" | "client">;
 
 export interface Caption {
@@ -80,7 +84,7 @@ export function suggestedCaptions(run: RunningWorld, leastUs = 0): Caption[] {
     const marks = marksUntil(world, untilUs);
     const violation = world.view().violation && marks.findLast(({ what }) => "violated" in what);
     const stoppedUs = violation?.at_us ?? Infinity;
-    const leaders = electionsAmong(marks, world);
+    const leaders = electionsAmong(marks, world, done);
     const reached = actions.filter(({ at_us }) => at_us <= stoppedUs);
     const actionsUs = reached.map(({ at_us }) => at_us);
     const changes = changesAfter(
@@ -178,7 +182,8 @@ export function narratedStepsOf(captions: readonly Caption[], recording: Recordi
   return stepsOf(
     captions.map((caption) => ({
       ...caption,
-      at_us: caption.given ? caption.at_us : narratedUs(caption.at_us, recording),
+      at_us:
+        caption.given || caption.arrival ? caption.at_us : narratedUs(caption.at_us, recording),
       changesUs: [],
     })),
   );
@@ -207,7 +212,11 @@ function marksUntil(world: Simulation, untilUs: number) {
 }
 
 /** Returns a caption for each election whose winner can be shown. This rewinds the world. */
-function electionsAmong(marks: readonly Notice[], world: Simulation) {
+function electionsAmong(
+  marks: readonly Notice[],
+  world: Simulation,
+  done: readonly Intervention[],
+) {
   return marks.flatMap(({ at_us, event, what }) => {
     if (!("leader_elected" in what)) {
       return [];
@@ -219,13 +228,21 @@ function electionsAmong(marks: readonly Notice[], world: Simulation) {
       .findLast(
         ({ what }) => "election_started" in what && what.election_started.replica === replica,
       );
-    // A step shows the end of its moment, by which an action may have removed the winner.
-    goOn(world, at_us);
+    // The narrator holds time at a victory, so the author's next action may have the same time.
+    const next = actionAfter({ events: event, at_us }, done);
+    if (next) {
+      playedTo(world, next.after_events);
+    } else {
+      // The step shows the end of its moment, by which a planned action may have removed the winner.
+      goOn(world, at_us);
+    }
     const winner = world.view().replicas[replica - 1];
     if (winner?.status === "crashed" || winner?.role !== "leader") {
       return [];
     }
     const text = say(words.new_leader, { replica: replicaName(replica), term });
-    return { key: JSON.stringify(what), at_us, from_us: campaign?.at_us ?? at_us, text, term };
+    const rest = next && { restUs: at_us, arrival: { on: "leader_elected", replica } as const };
+    const from_us = campaign?.at_us ?? at_us;
+    return { key: JSON.stringify(what), at_us, from_us, text, term, ...rest };
   });
 }

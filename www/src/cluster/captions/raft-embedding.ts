@@ -45,6 +45,8 @@ class RaftEmbedding extends Part {
   /** The run as it was when the dialog was opened, or when it opened a figure. */
   #shown: { embeddings: Embeddings; project: Project; draft?: Draft } | undefined;
   #outcome: Outcome | undefined;
+  /** The result of “Copy” or of saving the picture. The dialog covers the cluster's own status line. */
+  #said = "";
   /** The result of `isTooLongToRevise` by a figure's link and times. It takes a replay, which typing must not repeat. */
   readonly #tooLong = new Map<string, boolean>();
 
@@ -78,6 +80,13 @@ class RaftEmbedding extends Part {
       [role="alert"] {
         color: var(--_danger);
         overflow-wrap: anywhere;
+      }
+      .said {
+        position: sticky;
+        inset-block-end: 0;
+        margin: 0;
+        background: var(--_surface);
+        font-weight: 600;
       }
       details p {
         margin-block: 0.25rem;
@@ -118,7 +127,8 @@ class RaftEmbedding extends Part {
         ${outcome && !outcome.isOpen ? html`<p role="alert">${outcome.message}</p>` : nothing}
       </div>
       <div role="radiogroup" aria-label=${words.heading}>${KINDS.map((kind) => this.#choice(kind))}</div>
-      ${this.#content()}`;
+      ${this.#content()}
+      <p class="said" aria-live="polite">${this.#said}</p>`;
   }
 
   #choice(kind: Kind) {
@@ -178,7 +188,7 @@ class RaftEmbedding extends Part {
       ${
         embedding &&
         html`<raft-snippet .controller=${this.controller} .embedding=${embedding}
-        .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw}></raft-snippet>`
+        .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw} .say=${this.#say}></raft-snippet>`
       }`;
   }
 
@@ -225,8 +235,14 @@ class RaftEmbedding extends Part {
     </details>`;
   }
 
+  readonly #say = (text: string) => {
+    this.#said = text;
+    this.requestUpdate();
+  };
+
   #change(act: () => void) {
     return () => {
+      this.#said = "";
       act();
       this.requestUpdate();
     };

@@ -61,6 +61,8 @@ export class RaftEventList extends Part {
   #sentences = new Map<number, string>();
   #trace: Trace | undefined;
   #atEnd = true;
+  /** The list's scroll position after it last scrolled to its end. */
+  #endPx = 0;
   /** The ID of the animation frame request that scrolls the list to its end. */
   #placed = 0;
 
@@ -186,13 +188,27 @@ export class RaftEventList extends Part {
    */
   override firstUpdated(): void {
     this.addEventListener("scroll", () => {
-      this.#atEnd = this.scrollTop + this.clientHeight >= this.scrollHeight - NEAR_PX;
+      const isNear = this.scrollTop + this.clientHeight >= this.scrollHeight - NEAR_PX;
+      // New lines may arrive between the list's own scrolling and this event.
+      this.#follow(isNear || (this.#atEnd && this.scrollTop >= this.#endPx));
     });
+    const reveal = ({ target }: Event) => {
+      if (target instanceof HTMLDetailsElement && target.open) {
+        target.scrollIntoView({ block: "nearest" });
+      }
+    };
+    this.renderRoot.addEventListener("toggle", reveal, { capture: true });
+  }
+
+  #follow(isAtEnd: boolean): void {
+    this.#atEnd = isAtEnd;
+    // The browser would otherwise scroll back when old lines are dropped, just as a user does.
+    this.style.overflowAnchor = isAtEnd ? "none" : "";
   }
 
   override updated(changed: PropertyValues): void {
     if (changed.has("folded")) {
-      this.#atEnd = true;
+      this.#follow(true);
       this.controller.redraw();
     }
     if (!this.isConnected) {
@@ -203,6 +219,7 @@ export class RaftEventList extends Part {
     this.#placed = requestAnimationFrame(() => {
       if (this.#atEnd) {
         this.scrollTop = this.scrollHeight;
+        this.#endPx = this.scrollTop;
       }
     });
   }

@@ -58,7 +58,7 @@ export const timeLinesStyle = css`
     width: 4rem;
   }
   /* Reserve room for the longest text, so that the slider keeps its length. */
-  .speed output {
+  .speed span {
     min-width: 5.25rem;
   }
 `;
@@ -111,7 +111,7 @@ export class RaftTimeMenu extends Part {
         min-height: 1.5rem;
         margin: 0;
       }
-      :host > .speed output {
+      :host > .speed span {
         min-width: 0;
       }
       /* Reserve room for more digits, so that the timeline keeps its length. */
@@ -152,6 +152,7 @@ export function narratorSwitch(controller: Controller) {
     : nothing;
 }
 
+/** The value is no `<output>`, which a screen reader would also speak when the reader has changed nothing. */
 export function speedLine(controller: Controller) {
   const { slipping, speed } = controller.state;
   const slide = ({ target }: Event) => {
@@ -167,9 +168,9 @@ export function speedLine(controller: Controller) {
       aria-valuetext=${say(controls.of_real_time, { speed: speedText(speed) })}
       @input=${slide}
     />
-    <output title=${slipping ? controls.no_faster : nothing}>
+    <span title=${slipping ? controls.no_faster : nothing}>
       ${slipping ? say(controls.up_to, { speed: speedText(speed) }) : speedText(speed)}
-    </output>
+    </span>
   </label>`;
 }
 

@@ -277,6 +277,7 @@ export class RaftNarratorLine extends Part {
     if (
       this.#hasOpenedMenu ||
       state.run?.scenario.by_hand ||
+      state.opening?.isDriven ||
       state.stageMode !== "ring" ||
       isInvitedByHeadline
     ) {

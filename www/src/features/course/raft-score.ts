@@ -4,11 +4,13 @@ import words from "../../../../src/text/en/score.json" with { type: "json" };
 import type { Figure, GradedRun, Moment, Totals } from "../../../pkg/raftarium.js";
 import { count, labelled, seconds } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
+import { courseJson, courseJsonStyle, messageAt } from "../../cluster/controls/course-json.js";
 import { shownGraded } from "../../cluster/controls/graded.js";
 import { definePart } from "../../cluster/ui/define.js";
 import { Part } from "../../cluster/ui/part.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import type { Flow } from "../../model/run/pace.js";
+import { shownJournal } from "../../model/run/shown.js";
 import type { Frame } from "../../model/world/frame.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import { tiers } from "./course.css.js";
@@ -18,11 +20,19 @@ import { isOver, nextRedirect, totalsAt, wayBack } from "./score.js";
 const FIGURES: readonly Figure[] = ["total_msgs", "failures", "duplicates", "median_latency"];
 
 export class RaftScore extends Part {
-  static override readonly draws = ["shown", "branches", "opening"] as const;
-  static override styles = [shared, tiers, layout];
+  static override readonly draws = [
+    "shown",
+    "branches",
+    "opening",
+    "journal",
+    "playing",
+    "seeking",
+  ] as const;
+  static override styles = [shared, tiers, courseJsonStyle, layout];
 
   /** The flow that stops time at the end of the test, while that end is ahead. */
   #stop: Flow | undefined;
+  #isIntroduced = false;
 
   static define(): void {
     definePart("raft-score", RaftScore);
@@ -31,6 +41,16 @@ export class RaftScore extends Part {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#removeStop();
+  }
+
+  /** A screen reader speaks the changes of the status, but not its first text. A figure waits until it is played. */
+  override updated(): void {
+    const { state, narrator } = this.controller;
+    const text = this.renderRoot.querySelector("[role=status]")?.textContent.trim();
+    if (text && !this.#isIntroduced && !state.seeking && (state.playing || state.fillsWindow)) {
+      this.#isIntroduced = true;
+      narrator.voice.say(text);
+    }
   }
 
   drawFrame(): void {
@@ -89,6 +109,7 @@ export class RaftScore extends Part {
         ${FIGURES.map((figure) => figureOf(graded, figure, totals, hasVerdict))}
         <div><dt>${words.redirects}</dt><dd class="value">${count(totals.redirects)}</dd></div>
       </dl>
+      <div class="redirect" aria-live="polite">${this.#redirect(now)}</div>
       ${hasVerdict ? graded.row.remarks.map((remark) => html`<p class="remark" lang="en">${remark}</p>`) : nothing}
     </section>`;
   }
@@ -111,6 +132,17 @@ export class RaftScore extends Part {
     const redirects = labelled(words.redirects, count(totals.redirects));
     const remarks = hasVerdict ? graded.row.remarks : [];
     return [headline(graded, hasVerdict), joined("clauses", [...figures, redirects]), ...remarks];
+  }
+
+  /** Shows the redirect at which the run stands still, with its JSON. */
+  #redirect({ events }: Moment) {
+    const { state } = this.controller;
+    const message = state.playing ? undefined : messageAt(shownGraded(state), events);
+    if (message?.kind !== "redirect") {
+      return nothing;
+    }
+    const line = shownJournal(state).findLast((it) => it.event === events && it.isOfClient);
+    return html`<p>${line?.text}</p>${courseJson(message)}`;
   }
 
   #backButton(graded: GradedRun) {

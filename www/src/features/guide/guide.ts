@@ -334,7 +334,7 @@ export class Guide implements GuideListener {
   #arrive(at: number): void {
     this.#attempt.clear();
     this.#change({ ...FRESH, at, phase: "waiting", mistake: this.#mistakeAt(at) });
-    this.#playback.goTo(this.#playback.endUs(at));
+    this.#playback.goToEndOf(at);
     if (!this.#reopenAt(at)) {
       this.#attempt.begin();
     }
@@ -404,6 +404,10 @@ export class Guide implements GuideListener {
   paused(): void {
     if (this.#state?.phase === "moving" && !this.#playback.isWaiting) {
       this.#change({ phase: "waiting", textUs: undefined });
+      const end = this.#playback.earlyEndOf(this.#state.at);
+      if (end && (this.#playback.run?.now.at_us ?? 0) >= end.at_us - 1) {
+        this.#playback.goToEndOf(this.#state.at);
+      }
       this.#attempt.begin();
     } else {
       this.#attempt.paused();

@@ -2,10 +2,11 @@
  * Controls virtual time for the guide: plays a stretch at a pace, pauses, and records the moment of
  * each step.
  */
-import type { StoryMoment } from "../../../pkg/raftarium.js";
+import type { Moment, SeekTo, StoryMoment } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../model/controller.js";
 import type { Stretch } from "../../model/run/pace.js";
 import { goOn } from "../../model/world/copies.js";
+import { actionAfter } from "../../model/world/end-of-plot.js";
 import type { RunningWorld } from "../../model/world/running-world.js";
 import { freeSpeed, type PlannedStretch, SLOT_US, Traffic } from "./pace.js";
 
@@ -138,7 +139,31 @@ export class Playback {
    * Jumps to a virtual time on the lesson's original branch, which has none of the learner's moves.
    */
   goTo(us: number): void {
-    this.#controller.time.seek({ branch: this.#branch, to: { time_us: us } }, { atOnce: true });
+    this.#seek({ time_us: us });
+  }
+
+  /** Jumps to the moment that a step describes. */
+  goToEndOf(at: number): void {
+    const moment = this.earlyEndOf(at);
+    this.#seek(moment ? { moment } : { time_us: this.endUs(at) });
+  }
+
+  /**
+   * A step shows the end of its microsecond, unless a recorded action follows the step's event within it. Returns the
+   * moment before such an action. A task begins after all of them, because the grader counts from there.
+   */
+  earlyEndOf(at: number): Moment | undefined {
+    const step = this.#controller.state.guide?.lesson.steps[at];
+    const moment = this.#moments[at];
+    if (!step?.on || step.task || !moment) {
+      return undefined;
+    }
+    const next = actionAfter(moment, this.run?.openedActions ?? []);
+    return next && { events: next.after_events, at_us: next.at_us };
+  }
+
+  #seek(to: SeekTo): void {
+    this.#controller.time.seek({ branch: this.#branch, to }, { atOnce: true });
     for (const id of this.#branchIds.reverse()) {
       if (this.#kept && !this.#kept.includes(id)) {
         this.#controller.time.remove(id);
@@ -183,7 +208,9 @@ export class Playback {
       endUs = Math.max(fromUs, this.#moments[at]?.at_us ?? endUs);
       goOn(world, endUs + BEYOND_US);
     });
-    return traffic.paceTo(fromUs, endUs, HASTES[this.haste]);
+    // Time can't stop within a microsecond, so the guide jumps over the last one.
+    const lastUs = this.earlyEndOf(at) ? Math.max(fromUs, endUs - 1) : endUs;
+    return traffic.paceTo(fromUs, lastUs, HASTES[this.haste]);
   }
 
   /** Simulates ahead from the shown moment to `endUs`, and returns the pace for that stretch. */

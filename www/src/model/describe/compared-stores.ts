@@ -63,8 +63,10 @@ function compare(
   asked: string | undefined,
 ): StoresSummary | undefined {
   const configuration = configurationOf(view);
+  // A removed replica counts while it still has a store.
   const members = view.replicas.filter(
-    ({ id, log }) => log.last_index > 0 || standingIn(configuration, id) !== "outsider",
+    ({ id, log, status }) =>
+      (log.last_index > 0 && status !== "crashed") || standingIn(configuration, id) !== "outsider",
   );
   const leads = ({ id }: ReplicaView) => Number(id === view.leader);
   const running = members

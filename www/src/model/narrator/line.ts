@@ -4,6 +4,7 @@ import byHand from "../../../../src/text/en/by-hand.json" with { type: "json" };
 import panels from "../../../../src/text/en/panels.json" with { type: "json" };
 import words from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Intervention, StepSubject, View } from "../../../pkg/raftarium.js";
+import { snapshotText } from "../../base/text/actions.js";
 import type { JournalLine } from "../../base/text/events/journal.js";
 import { keepPairs, operationText, seconds } from "../../base/text/names.js";
 import { runSummary } from "../../base/text/run-summary.js";
@@ -163,6 +164,11 @@ function journalText(
   matters: (line: JournalLine) => boolean,
 ): string | undefined {
   const line = journal.findLast(matters);
+  if (line?.action && "take_snapshot" in line.action) {
+    const { replica: id } = line.action.take_snapshot;
+    const replica = frame?.view.replicas.find((it) => it.id === id);
+    return joined("sentences", [line.text, replica && snapshotText(replica)]);
+  }
   const ending = frame?.view.clients
     .map(({ latest }) => latest?.ending)
     .find((notice) => notice?.event === line?.event);

@@ -1,5 +1,5 @@
 /** Finds the moments of a run's captions and of its outcome. Each search has a bound, and needs a copy of the run. */
-import type { Simulation } from "../../../pkg/raftarium.js";
+import type { Intervention, Moment, Simulation } from "../../../pkg/raftarium.js";
 import { CONSEQUENCES_US, changesAfter } from "./consequences.js";
 import { EVENTS_MAX, playedTo } from "./copies.js";
 
@@ -39,4 +39,12 @@ export function endOfPlotUs(world: Simulation, isLesson: boolean): number | unde
     return undefined;
   }
   return changesAfter(playedTo(world, 0), [lastUs], [], untilUs).at(-1)?.atUs;
+}
+
+/** Returns the first action that follows a moment within the same microsecond. It belongs to the next caption. */
+export function actionAfter(
+  { events, at_us }: Moment,
+  actions: readonly Intervention[],
+): Intervention | undefined {
+  return actions.find((action) => action.at_us === at_us && action.after_events >= events);
 }

@@ -6,7 +6,7 @@ use percent_encoding::percent_decode_str;
 use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
 use raftarium_input::plain::echo;
 use raftarium_raft::NUMBER_MAX;
-use raftarium_runs::findings::misplaced_field;
+use raftarium_runs::findings::attribute_warning;
 use raftarium_runs::link::TestLink;
 use raftarium_runs::test_file;
 use raftarium_sim::scenario::{Shipped, demonstrations, shipped};
@@ -35,7 +35,7 @@ pub(super) fn findings(tag: &StartTag, syntax: TagSyntax) -> Vec<TagFinding> {
     }
     let mut findings = Vec::new();
     for (name, value) in &tag.attributes {
-        findings.extend(misplaced_field(name, value).map(TagFinding::warning));
+        findings.extend(attribute_warning(name, value).map(TagFinding::warning));
         // An empty value selects the default.
         if value.is_empty() || is_placeholder(value, syntax) {
             continue;

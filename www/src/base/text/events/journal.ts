@@ -26,6 +26,8 @@ export interface JournalLine {
   isMilestone?: boolean;
   /** True if a client sends a request, or its attempt ends. @internal */
   isOfClient?: boolean;
+  /** The outside action that the line reports. @internal */
+  action?: Action | undefined;
   /**
    * The name of the line's group. Among consecutive lines of the same group, only the last is kept.
    */
@@ -83,6 +85,7 @@ function lineOf(notice: Notice, tickUs: number | undefined): JournalLine {
     isMilestone: isMilestone(notice),
     isOfClient:
       "done" in what ? "request" in what.done.action : "answered" in what || "gave_up" in what,
+    action: actionIn(notice),
     run: runOf(notice),
   };
 }

@@ -57,7 +57,7 @@ export const CHARTS: readonly Chart[] = [
       {
         column: "redirected_per_s",
         label: "redirected",
-        of: (it) => it.rate("redirected_operations"),
+        of: (it) => it.rate("redirects"),
       },
     ],
   },

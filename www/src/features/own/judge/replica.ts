@@ -10,7 +10,7 @@ import tracer from "../trace/tracer.js?raw";
 import type { Crash } from "./protocol.js";
 import rejections from "./rejections.js?raw";
 import runtime from "./runtime.js?raw";
-import { unclosedLine, withoutWrappers, withWatchedAsync } from "./syntax.js";
+import { endlessLines, unclosedLine, withoutWrappers, withWatchedAsync } from "./syntax.js";
 import type { CallCounter } from "./watchdog.js";
 
 const FILE = "replica.js";
@@ -48,6 +48,7 @@ class Replica {
   readonly #context: QuickJSContext;
   readonly #door: QuickJSHandle;
   readonly #functions = new Map<string, QuickJSHandle>();
+  #code = "";
   #asked = 0;
   #sinceMs = 0;
 
@@ -70,6 +71,7 @@ class Replica {
   }
 
   begin(code: string, init: string, kept: string): void {
+    this.#code = code;
     this.call("begin", `{"init":${init}${kept && `,"kept":${kept}`}}`);
     if (USES_PROMISES.test(code)) {
       const context = this.#context;
@@ -142,7 +144,8 @@ class Replica {
       return new Crashed({ kind: "syntax", message, lines: [unclosed], isUnclosed: true });
     }
     const kind = isEndless ? "endless" : isFull ? "memory" : isSyntax ? "syntax" : "thrown";
-    return new Crashed({ kind, message: message.slice(0, 300), lines });
+    const blamed = isEndless ? endlessLines(this.#code, lines) : lines;
+    return new Crashed({ kind, message: message.slice(0, 300), lines: blamed });
   }
 }
 

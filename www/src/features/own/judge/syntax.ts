@@ -1,8 +1,9 @@
-/** Reads from a replica's syntax what the interpreter does not report: async functions, and unclosed braces. */
+/** Reads from a replica's syntax what the interpreter does not report: async functions, unclosed braces, and endless loops. */
 import { parser } from "@lezer/javascript";
 
 type Node = ReturnType<typeof parser.parse>["topNode"];
 
+const LOOPS = ["WhileStatement", "DoStatement", "ForStatement"];
 const OPENING = "{ return __callAsync(__values, ";
 const CLOSING = "); }";
 
@@ -73,6 +74,26 @@ export function unclosedLine(code: string): number | undefined {
   const last = open.at(-1);
   const brace = last && misaligned && misaligned.from > last.from ? misaligned : last;
   return brace && code.slice(0, brace.from).split("\n").length;
+}
+
+/**
+ * Corrects the lines of an endless loop's stack trace. If the interpreter stops at the jump back to a loop's start, it
+ * names the line before that loop, which need not have run.
+ */
+export function endlessLines(code: string, lines: readonly number[]): number[] {
+  const lineAt = (at: number) => code.slice(0, at).split("\n").length;
+  const loops: { first: number; last: number }[] = [];
+  parser.parse(code).iterate({
+    enter({ name, from, to }) {
+      if (LOOPS.includes(name)) {
+        loops.push({ first: lineAt(from), last: lineAt(to) });
+      }
+    },
+  });
+  const [named = Infinity, ...callers] = lines;
+  const isInLoop = (line: number) => loops.some(({ first, last }) => first <= line && line <= last);
+  const next = loops.find(({ first }) => first > named);
+  return next && !lines.some(isInLoop) ? [next.first, ...callers] : [...lines];
 }
 
 function hasError(node: Node): boolean {

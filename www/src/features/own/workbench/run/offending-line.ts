@@ -27,7 +27,9 @@ export function offendingLineOf(
     return changeOf(changes, { ...blame, field: "log", index: blame.clue.index, harm: null });
   }
   if (blame?.clue?.focus === "timer" && step === recording.blamed) {
-    return trace.lastTimer && { stack: trace.lastTimer, note: words.timer_here };
+    const isSurplus = recording.run.failure?.causes?.[0] === "TimerNotCancelled";
+    const note = isSurplus ? words.timer_here : words.timeout_here;
+    return trace.lastTimer && { stack: trace.lastTimer, note };
   }
   if (blame?.clue?.focus === "sends" && step === recording.blamed) {
     const send = trace.sends.findLast(({ to }) => recording.run.nodes.includes(to));
