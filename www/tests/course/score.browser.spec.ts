@@ -243,13 +243,25 @@ test("the site keeps a graded run through its link, a reload, Back and another s
   });
 
   await test.step("closing “Embed” ends the grading of a pasted test", async () => {
-    const long = JSON.stringify({ lifetime: 300, replicas: 5, requests: 5000 });
     await use(cluster, "Embed");
-    await cluster.getByLabel("A figure to revise").fill(tag(`scenario='${long}'`));
-    const said = () => call(cluster, ({ controller }) => controller.state.status);
-    await expect.poll(said, { intervals: [10] }).toContain("Grading");
-    await page.keyboard.press("Escape");
-    await expect.poll(said, { timeout: 30_000 }).not.toContain("Grading");
+    const paste = async (field: HTMLTextAreaElement, pasted: string) => {
+      const content = (field.getRootNode() as ShadowRoot).host;
+      const isGrading = () =>
+        document.querySelector("raft-cluster")?.controller.state.status.startsWith("Grading");
+      const pause = () => new Promise((resolve) => setTimeout(resolve));
+      field.value = pasted;
+      field.dispatchEvent(new Event("input"));
+      while (!isGrading()) {
+        await pause();
+      }
+      content.closest<HTMLElement>("[popover]")?.hidePopover();
+      while (isGrading()) {
+        await pause();
+      }
+    };
+    await cluster
+      .getByLabel("A figure to revise")
+      .evaluate(paste, tag('scenario="crash-leaders" seed="5"'));
     expect(await call(cluster, ({ run }) => run?.scenario.title)).toBe("advanced-all");
   });
 

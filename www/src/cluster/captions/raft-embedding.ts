@@ -81,10 +81,12 @@ class RaftEmbedding extends Part {
         color: var(--_danger);
         overflow-wrap: anywhere;
       }
-      .said {
+      .said.shown {
         position: sticky;
-        inset-block-end: 0;
+        /* It covers the dialog's padding too. */
+        inset-block-end: -1rem;
         margin: 0;
+        padding-block: 0.5rem;
         background: var(--_surface);
         font-weight: 600;
       }
@@ -128,7 +130,7 @@ class RaftEmbedding extends Part {
       </div>
       <div role="radiogroup" aria-label=${words.heading}>${KINDS.map((kind) => this.#choice(kind))}</div>
       ${this.#content()}
-      <p class="said" aria-live="polite">${this.#said}</p>`;
+      <p class="said ${this.#said ? "shown" : ""}" aria-live="polite">${this.#said}</p>`;
   }
 
   #choice(kind: Kind) {
