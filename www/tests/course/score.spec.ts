@@ -1,5 +1,8 @@
 /** The numbers and the verdict of a test's graded run, and the course's files in a cluster without a score. */
 
+import words from "../../../src/text/en/score.json" with { type: "json" };
+import { say } from "../../src/base/text/say.js";
+import { courseFiles, gradedScenario } from "../../src/base/wasm/load.js";
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { openFile } from "../../src/cluster/controls/scenario-file.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
@@ -86,6 +89,36 @@ test("each built-in test ends with the command line's numbers, also after seekin
     expect(scored.texts(".tier"), name).toEqual(tiers);
     expect(scored.status, name).toContain("passes");
   }
+});
+
+test("only the unchanged built-in test gets its name on the strip and on paper", async ({
+  lab: _,
+}) => {
+  const title = "crash-leader";
+  const real = gradedScenario(courseFiles().find(({ name }) => name === title)?.text ?? "", title);
+  for (const [scenario, name] of [
+    [real, title],
+    [gradedScenario(JSON.stringify(SHORT), title), say(words.custom, { title })],
+    [{ ...real, timing: { ...real.timing, heartbeat_ticks: 30 } }, say(words.custom, { title })],
+  ] as const) {
+    using scored = await Scored.start(JSON.stringify(scenario));
+    scored.press("Go to the end");
+    const { controller } = scored;
+    const run = controller.session.world();
+    const [printed] = Object.assign(new RaftScore(), { controller }).printed(run, run.now);
+    const verdict = say(words.passed, { title: name, seed: "1" });
+    expect([scored.status, printed]).toEqual([verdict, verdict]);
+  }
+});
+
+test("“Next redirect” shows the redirect with its JSON", async ({ lab: _ }) => {
+  using scored = await Scored.start("crash-leader");
+  expect(scored.texts(".redirect")).toEqual([""]);
+  scored.press("Next redirect");
+  expect(scored.texts(".redirect")[0]).toMatch(/^R\d redirects C\d's “put/);
+  expect(JSON.parse(scored.texts("code")[0] ?? "")).toMatchObject({ type: "redirect" });
+  scored.seekTo(6_000_000);
+  expect(scored.texts(".redirect")).toEqual([""]);
 });
 
 test("a failing file's waiting requests fail only at the end", async ({ lab: _ }) => {

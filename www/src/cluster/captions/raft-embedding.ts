@@ -38,9 +38,15 @@ function warnBeforeLeaving(cluster: Node, work: Work): void {
 }
 
 class RaftEmbedding extends Part {
+  /** This is aborted when the dialog closes. */
+  declare whileOpen: AbortSignal;
+  /** Aborts the grading of the text that was pasted last. */
+  #reading: AbortController | undefined;
   /** The run as it was when the dialog was opened, or when it opened a figure. */
   #shown: { embeddings: Embeddings; project: Project; draft?: Draft } | undefined;
   #outcome: Outcome | undefined;
+  /** The result of “Copy” or of saving the picture. The dialog covers the cluster's own status line. */
+  #said = "";
   /** The result of `isTooLongToRevise` by a figure's link and times. It takes a replay, which typing must not repeat. */
   readonly #tooLong = new Map<string, boolean>();
 
@@ -75,6 +81,15 @@ class RaftEmbedding extends Part {
         color: var(--_danger);
         overflow-wrap: anywhere;
       }
+      .said.shown {
+        position: sticky;
+        /* It covers the dialog's padding too. */
+        inset-block-end: -1rem;
+        margin: 0;
+        padding-block: 0.5rem;
+        background: var(--_surface);
+        font-weight: 600;
+      }
       details p {
         margin-block: 0.25rem;
         overflow-wrap: anywhere;
@@ -84,6 +99,11 @@ class RaftEmbedding extends Part {
 
   get #work(): Work {
     return Work.of(this.controller);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#reading?.abort();
   }
 
   override willUpdate(): void {
@@ -109,7 +129,8 @@ class RaftEmbedding extends Part {
         ${outcome && !outcome.isOpen ? html`<p role="alert">${outcome.message}</p>` : nothing}
       </div>
       <div role="radiogroup" aria-label=${words.heading}>${KINDS.map((kind) => this.#choice(kind))}</div>
-      ${this.#content()}`;
+      ${this.#content()}
+      <p class="said ${this.#said ? "shown" : ""}" aria-live="polite">${this.#said}</p>`;
   }
 
   #choice(kind: Kind) {
@@ -169,7 +190,7 @@ class RaftEmbedding extends Part {
       ${
         embedding &&
         html`<raft-snippet .controller=${this.controller} .embedding=${embedding}
-        .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw}></raft-snippet>`
+        .savedPicture=${this.#shown?.embeddings.picture} .pictureToggled=${redraw} .say=${this.#say}></raft-snippet>`
       }`;
   }
 
@@ -216,8 +237,14 @@ class RaftEmbedding extends Part {
     </details>`;
   }
 
+  readonly #say = (text: string) => {
+    this.#said = text;
+    this.requestUpdate();
+  };
+
   #change(act: () => void) {
     return () => {
+      this.#said = "";
       act();
       this.requestUpdate();
     };
@@ -226,9 +253,16 @@ class RaftEmbedding extends Part {
   /** A text that can't be read stays in the field, where its author can correct it. */
   readonly #read = async ({ target }: Event) => {
     const field = target as HTMLTextAreaElement;
+    this.#reading?.abort();
+    this.#reading = new AbortController();
     if (field.value.trim() !== "") {
-      const outcome = revise(this.controller, field.value);
-      this.#outcome = outcome instanceof Promise ? await outcome : outcome;
+      const signal = AbortSignal.any([this.#reading.signal, this.whileOpen]);
+      const revised = revise(this.controller, field.value, signal);
+      const outcome = revised instanceof Promise ? await revised : revised;
+      if (signal.aborted) {
+        return;
+      }
+      this.#outcome = outcome;
     }
     if (this.#outcome?.isOpen) {
       field.value = "";
