@@ -88,6 +88,10 @@ test("code that can't go on is told why and where", async () => {
     [`async ${handler("await 1; fetch;")}`, /Line 2: .*'fetch' is not defined/],
     // At some points of a loop, the interpreter names an earlier line.
     [handler("if (!from) {\nlog(from);\n}\nwhile (true) {}"), /endless loop\s+Line 5/],
+    [
+      `${handler("const f = (n) => n < 2 || f(n - 1) + f(n - 2); f(60);")}\nfunction unused() {\nfor (;;) {}\n}`,
+      /endless loop\s+Line [12]/,
+    ],
     [handler("try { while (from) body.a = 1; } catch {}"), /endless loop\s+Line 2/],
     [
       handler(`const { m } = structuredClone({ m: new Map([[1, new Set([2])]]) });

@@ -82,18 +82,27 @@ export function unclosedLine(code: string): number | undefined {
  */
 export function endlessLines(code: string, lines: readonly number[]): number[] {
   const lineAt = (at: number) => code.slice(0, at).split("\n").length;
-  const loops: { first: number; last: number }[] = [];
+  const loops: { first: number; last: number; functionFirst: number }[] = [];
   parser.parse(code).iterate({
-    enter({ name, from, to }) {
+    enter({ name, from, to, node }) {
       if (LOOPS.includes(name)) {
-        loops.push({ first: lineAt(from), last: lineAt(to) });
+        const functionFirst = lineAt(functionAround(node)?.from ?? 0);
+        loops.push({ first: lineAt(from), last: lineAt(to), functionFirst });
       }
     },
   });
   const [named = Infinity, ...callers] = lines;
   const isInLoop = (line: number) => loops.some(({ first, last }) => first <= line && line <= last);
-  const next = loops.find(({ first }) => first > named);
+  // A long recursion is stopped too, and a loop in a later function has no part in it.
+  const next = loops.find(({ first, functionFirst }) => functionFirst <= named && named < first);
   return next && !lines.some(isInLoop) ? [next.first, ...callers] : [...lines];
+}
+
+function functionAround({ parent }: Node): Node | undefined {
+  if (!parent) {
+    return undefined;
+  }
+  return parent.getChild("ParamList") ? parent : functionAround(parent);
 }
 
 function hasError(node: Node): boolean {
