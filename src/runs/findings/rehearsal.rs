@@ -125,7 +125,7 @@ impl Rehearsal {
         }
     }
 
-    /// Adds the times at which the steps so far came, since the mistake is often in one of those.
+    /// Adds the times at which the earlier steps were reached, since the mistake is often in one of those.
     fn with_earlier_times(&self, absence: Text) -> Text {
         let moments = self.world().story();
         if moments.is_empty() {

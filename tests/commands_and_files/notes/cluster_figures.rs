@@ -83,8 +83,11 @@ fn a_caption_that_never_comes_is_reported_with_the_times_of_the_earlier_ones() {
     let steps = json!([{}, { "at_us": 250_000 }, { "on": "log_truncated" }]);
     let found = check(&figure(steps, &[]).to_string(), NARRATED).unwrap();
     let message = found[0].text.english();
-    assert!(message.contains("; step 2 came at 0.25"), "{message}");
-    assert!(!message.contains("step 3 came"), "{message}");
+    assert!(
+        message.contains("; step 2 was reached at 0.25"),
+        "{message}"
+    );
+    assert!(!message.contains("step 3 was reached"), "{message}");
 }
 
 #[test]
