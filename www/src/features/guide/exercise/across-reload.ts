@@ -19,7 +19,7 @@ export function keepDraftsInTab(keyPrefix: string): void {
 }
 
 /** Returns what the tab's last page has left under this name, and leaves the result of `current` for its next page. */
-export function acrossReload<T>(name: Name, current: () => T | undefined): T | undefined {
+export function keptDraft<T>(name: Name, current: () => T | undefined): T | undefined {
   if (prefix === undefined) {
     return undefined;
   }

@@ -2,7 +2,7 @@
 import type { Controller } from "../../../model/controller.js";
 import type { Opening } from "../../../model/state/opening.js";
 import type { GuideState } from "../guide-state.js";
-import { acrossReload } from "./across-reload.js";
+import { keptDraft } from "./across-reload.js";
 import { fragmentOf, isExercise } from "./exercise.js";
 
 export interface Preview {
@@ -62,7 +62,7 @@ export function endPreview(controller: Controller): void {
 
 function keptFor(controller: Controller) {
   const kept = previews.get(controller) ?? {
-    latest: acrossReload("preview", (): Preview | undefined => {
+    latest: keptDraft("preview", (): Preview | undefined => {
       const preview = previewOf(controller);
       // The next page opens the exercise from its address.
       return preview && { ...preview, exercise: `#${fragmentOf(preview.exercise)}` };

@@ -5,7 +5,7 @@
 import { fingerprint } from "../../../cluster/ui/storage.js";
 import type { Controller } from "../../../model/controller.js";
 import type { RunningWorld } from "../../../model/world/running-world.js";
-import { acrossReload } from "./across-reload.js";
+import { keptDraft } from "./across-reload.js";
 import { type Basis, type Draft, fileOf } from "./draft.js";
 import { workNameOf } from "./exercise.js";
 import { gradedIn, type HandedOut, type KnownRun } from "./handed-out.js";
@@ -57,7 +57,7 @@ export class Typing {
   static #fromLastPage(): Map<string, Typing> {
     const all = new Map<string, Typing>();
     const save = () => [...all].map(([key, typing]) => [key, typing.#saved()] as const);
-    for (const [key, saved] of acrossReload("typing", save) ?? []) {
+    for (const [key, saved] of keptDraft("typing", save) ?? []) {
       const typing = new Typing();
       if (saved.takenFrom === undefined) {
         typing.#warnOfLoss(saved.values);
