@@ -38,7 +38,7 @@ function warnBeforeLeaving(cluster: Node, work: Work): void {
 }
 
 class RaftEmbedding extends Part {
-  /** This is aborted when the dialog closes. */
+  /** A signal that is aborted when the dialog closes. */
   declare whileOpen: AbortSignal;
   /** Aborts the grading of the text that was pasted last. */
   #reading: AbortController | undefined;

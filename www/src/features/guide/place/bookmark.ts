@@ -78,7 +78,7 @@ export class Bookmark {
     return this.#workIn(name).get("unfinished", stepKey(name, state.place?.part, state.at));
   }
 
-  /** Takes up that attempt, if there is one. The world must be at the beginning of the task. */
+  /** Takes up the unfinished attempt at the shown step, if there is one. The world must be at the beginning of the task. */
   takeUpUnfinished(): void {
     const state = this.#controller.state.guide;
     const { unfinished } = this;
