@@ -89,6 +89,10 @@ test("code that can't go on is told why and where", async () => {
     // At some points of a loop, the interpreter names an earlier line.
     [handler("if (!from) {\nlog(from);\n}\nwhile (true) {}"), /endless loop\s+Line 5/],
     [
+      handler("if (!from) {\nfor (const a of []) {\nlog(a);\n}\n}\nwhile (true) {}"),
+      /endless loop\s+Line [17]\b/,
+    ],
+    [
       `${handler("const f = (n) => n < 2 || f(n - 1) + f(n - 2); f(60);")}\nfunction unused() {\nfor (;;) {}\n}`,
       /endless loop\s+Line [12]/,
     ],

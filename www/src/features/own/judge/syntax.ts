@@ -95,7 +95,16 @@ export function endlessLines(code: string, lines: readonly number[]): number[] {
   const isInLoop = (line: number) => loops.some(({ first, last }) => first <= line && line <= last);
   // A long recursion is stopped too, and a loop in a later function has no part in it.
   const next = loops.find(({ first, functionFirst }) => functionFirst <= named && named < first);
-  return next && !lines.some(isInLoop) ? [next.first, ...callers] : [...lines];
+  if (!next) {
+    return [...lines];
+  }
+  if (!lines.some(isInLoop)) {
+    return [next.first, ...callers];
+  }
+  // Another loop may be the endless one. The line just before this loop then proves nothing, but its function has run.
+  const between = code.split("\n").slice(named, next.first - 1);
+  const isJustBefore = between.every((line) => /^[\s});]*(\/\/.*)?$/.test(line));
+  return isJustBefore ? [next.functionFirst, ...callers] : [...lines];
 }
 
 function functionAround({ parent }: Node): Node | undefined {
