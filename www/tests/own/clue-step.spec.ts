@@ -115,7 +115,7 @@ test("a text that says NaN is no NaN, but one in a Map is", async () => {
 test("a timer that is not cancelled opens the first needless timeout, where it is set", async () => {
   const code = edited([/(?<=function waitForLeader\(\) {\s+)clearTimer\(timer\);/, ""]);
   const { recording, step, marked, marks } = await afterTest(code, ...STAYS);
-  expect(marks?.notes.values().toArray()).toContain(words.timer_here);
+  expect([...(marks?.notes.values() ?? [])]).toContain(words.timer_here);
   const second = recording?.run.states.find(({ term }) => term === 2);
   expect(recording?.blamed?.us).toBe(second?.at_us);
   expect(marked).toContain("setTimer(TIMEOUT_MS");
@@ -130,7 +130,7 @@ test("replicas that keep timing out together are advised to draw a random timeou
     /^Replicas that start/,
   );
   expect(recording?.run.failure?.causes).toEqual(["TimeoutRange"]);
-  expect(marks?.notes.values().toArray()).toContain(words.timeout_here);
+  expect([...(marks?.notes.values() ?? [])]).toContain(words.timeout_here);
   expect(textsIn(step, ".step-clue")[0]).toContain("split the vote");
   expect(marked).toContain("setTimer(TIMEOUT_MS");
 });
