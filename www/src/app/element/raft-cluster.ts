@@ -387,7 +387,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   /**
    * Opens another scenario, recording or lesson, and returns true. If the source is invalid, shows
    * the error, keeps the running world and returns false. If no world can start yet, only remembers
-   * the source and returns true.
+   * the source and returns true. A test also returns true before it is graded, and `raft-error` reports
+   * its failure.
    */
   open(scenario: WorldSource | Lesson | TestFile, seed?: number): boolean {
     if (!this.#view) {

@@ -79,9 +79,9 @@ export class Store {
 
   /**
    * Updates the state at once, and notifies the observers. If an observer makes a further change,
-   * all observers hear of the first change before any hears of the second. Only a field's owner
-   * calls this: parts call the controller's methods, which keep the fields consistent. The site
-   * also clears the fields of a section that the visitor leaves.
+   * all observers hear of the first change before any hears of the second. Most fields have one owner,
+   * which calls this: parts call the controller's methods, which keep the fields consistent. The
+   * exceptions are `sharedRun`, `guide` and `coursePage`, which several files write.
    */
   set(change: Partial<State>): void {
     const before = this.#state;
