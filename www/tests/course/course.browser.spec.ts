@@ -139,7 +139,7 @@ test("the table runs the built-in files", async ({ page }) => {
     await menu.getByRole("searchbox").fill("CS3700 writes");
     await page.keyboard.press("Enter");
     await expect(cluster.getByRole("region", { name: "Score" })).toContainText("simple-writes");
-    await expect(page).toHaveURL(/#course\.simple-writes$/);
+    await expect(page).toHaveURL(/#course\.simple-writes\.1\.\d+-\d+/);
     await toTable(page);
   });
 

@@ -94,7 +94,7 @@ test("losses on a link leave one fading mark, and none on top of a cut", () => {
         what: { message_lost: { ...lost, message: id } },
       }),
     );
-    return flashesOf({ view: { broken: [] } as never, recent, nowUs }, { speed: 1 }).map(
+    return flashesOf({ view: { broken: [], offers: { clocks: true } } as never, recent, nowUs }, { speed: 1 }).map(
       ({ age }) => age,
     );
   };
