@@ -94,9 +94,10 @@ test("losses on a link leave one fading mark, and none on top of a cut", () => {
         what: { message_lost: { ...lost, message: id } },
       }),
     );
-    return flashesOf({ view: { broken: [], offers: { clocks: true } } as never, recent, nowUs }, { speed: 1 }).map(
-      ({ age }) => age,
-    );
+    return flashesOf(
+      { view: { broken: [], offers: { clocks: true } } as never, recent, nowUs },
+      { speed: 1 },
+    ).map(({ age }) => age);
   };
   expect(agesOf("chance", 5000)).toEqual([0]);
   expect(agesOf("chance", 455_000)).toEqual([0.5]);
