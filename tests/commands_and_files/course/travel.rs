@@ -139,7 +139,7 @@ fn run_and_export_end_with_the_test() {
     };
     let whole = export(&[]);
     assert!(whole.len() > export(&["--until", "10"]).len());
-    assert!(whole == export(&["--until", "37"]));
+    assert_eq!(whole, export(&["--until", "37"]));
 }
 
 #[test]
