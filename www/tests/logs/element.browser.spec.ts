@@ -159,6 +159,6 @@ test("the laboratory starts from a figure, and shares its logs as a tag", async 
     await button(cluster, name).click();
   }
   await expect(cluster.getByLabel("The tag for a page")).toHaveValue(
-    "<raft-logs answers>\n<pre>\nterm: 4\nS1: 1 2 4, leader\nS2: 1 2 4\nS3: 1 2\nS4: 1\nS5: 1 3\n</pre>\n</raft-logs>",
+    "<raft-logs>\n<pre>\nterm: 4\nS1: 1 2 4, leader\nS2: 1 2 4\nS3: 1 2\nS4: 1\nS5: 1 3\n</pre>\n</raft-logs>",
   );
 });

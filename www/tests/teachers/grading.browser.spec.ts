@@ -340,7 +340,7 @@ test("a teacher goes from the home page to a ready exercise", async ({ page }) =
 
   await test.step("a ready exercise opens for a student, and can be chosen for grading", async () => {
     await page.goto("./#teachers.ready");
-    await expect(page.getByRole("link", { name: "Try it" })).toHaveCount(8);
+    await expect(page.getByRole("link", { name: "Try it" })).toHaveCount(9);
     expect(await violations(page)).toEqual([]);
     const buttons = page.getByRole("group", { name: "Three leaders" });
     const link = await buttons.getByRole("link").getAttribute("href");

@@ -158,8 +158,9 @@ export class Screen implements ReactiveController {
 
   #draw(): void {
     if (this.#picture) {
-      const window = this.#hasCommands && this.#wantsCommands ? WITH_COMMANDS : FOLLOWING;
-      this.stage?.draw(this.#picture.scene, { ...this.#picture.look, window });
+      const prefersEntries = !this.#wantsCommands;
+      const window = this.#hasCommands && !prefersEntries ? WITH_COMMANDS : FOLLOWING;
+      this.stage?.draw(this.#picture.scene, { ...this.#picture.look, window, prefersEntries });
       this.#drawnMs = performance.now();
     }
   }

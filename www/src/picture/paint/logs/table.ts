@@ -193,9 +193,9 @@ function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
 }
 
 /** Returns the number of the latest entries whose commands matter more than the columns of older ones. */
-function latestIn(plan: LogsPlan, { scene, layout }: Picture): number {
+function latestIn(plan: LogsPlan, { scene, layout, look }: Picture): number {
   // The end of a long log moves too fast to be read.
-  if (scene.replicas.some(({ log }) => log && !log.entries)) {
+  if (look.prefersEntries || scene.replicas.some(({ log }) => log && !log.entries)) {
     return 0;
   }
   if (plan.isNarrow) {
