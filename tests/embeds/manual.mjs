@@ -70,7 +70,9 @@ function writeChapters(site) {
 async function faultsOnArrival(frame) {
   const clusters = () => [...frame.document.querySelectorAll("raft-cluster")];
   const partOf = (cluster, selector) => cluster.shadowRoot?.querySelector(selector);
-  const isLaidOut = (cluster) => partOf(cluster, "raft-stage")?.style.minHeight;
+  // A test is graded even out of view, and its figure is laid out again when the score arrives.
+  const lacksScore = (cluster) => cluster.parts?.includes("score") && !partOf(cluster, "raft-score")?.offsetHeight;
+  const isLaidOut = (cluster) => partOf(cluster, "raft-stage")?.style.minHeight && !lacksScore(cluster);
   const isLoaded = () => frame.document.readyState === "complete" && clusters().length > 0 && clusters().every(isLaidOut);
   while (!isLoaded()) await new Promise(requestAnimationFrame);
   await frame.document.fonts.ready;
